@@ -15,6 +15,7 @@
         name: shop
         uplink:
           network: public
+          dns: []
           vlan: "{{ lab_vlan }}"
           gateway: [192.0.2.254/24, "2001:db8::1/64"]
           addresses: [192.0.2.10-192.0.2.99, "2001:db8::10-2001:db8::99"]
@@ -47,7 +48,7 @@
     - name: Create the network behind the host
       northbound.ovn.network:
         name: office
-        uplink: {network: routed, gateway: 192.168.250.1/24, addresses: 192.168.250.10-192.168.250.99}
+        uplink: {network: routed, gateway: 192.168.250.1/24, addresses: 192.168.250.10-192.168.250.99, dns: []}
         subnets:
           main: {cidr: 10.3.0.0/24}
         workloads:

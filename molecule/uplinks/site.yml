@@ -11,6 +11,7 @@
         name: routed
         uplink:
           network: routed
+          dns: []
           gateway: [192.168.250.1/24, "fd00:250::1/64"]
           addresses: [192.168.250.10-192.168.250.99, "fd00:250::10-fd00:250::99"]
         subnets:
@@ -24,6 +25,7 @@
         name: bridged
         uplink:
           network: bridged
+          dns: []
           gateway: "{{ hostvars.r1.lab_mgmt_address }}/24"
           addresses: "{{ lab_net }}.0.100-{{ lab_net }}.0.199"
         subnets:

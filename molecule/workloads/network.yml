@@ -41,6 +41,7 @@
         name: store
         uplink:
           network: public
+          dns: []
           gateway: [192.0.2.100/24, "2001:db8::100/64"]
           addresses: [192.0.2.10-192.0.2.99, "2001:db8::10-2001:db8::99"]
         subnets:

@@ -34,132 +34,171 @@ extends_documentation_fragment:
   - northbound.ovn._match.refuse
   - northbound.ovn._record
 options:
+  # tools/network-keys generates the options before state.
   name:
-    description: Name of the network. It is also the owner of its rows, the name of its router, and the name prefix of
-      its other rows.
+    description:
+      - The network's name. It is also the owner of its rows, and begins their names.
     type: str
     required: true
+  port_prefix:
+    description:
+      - A prefix for the workloads' port names. Port names are global, so each copy of a network needs its own.
+    type: str
+  uplink:
+    description:
+      - The router's connection to a physical (provider) network. Without it, the subnets only reach each other.
+      - "C(network): The physical network, as named in the bridge mappings of the chassis. Required."
+      - "C(vlan): The VLAN in that network. Default: untagged."
+      - "C(gateway): The upstream router with its prefix length, for each IP version. An IPv6 router can be link-local.
+        Required."
+      - "C(addresses): The free addresses for the router, floating IPs and load balancers. Networks can share them.
+        Addresses outside the subnet of C(gateway) must be routed to the router's address. Required."
+      - "C(dns): The DNS servers for internet names. Write C([]) if the guests need none."
+      - "C(address): The router's own addresses. Default: chosen from C(addresses)."
+      - "C(chassis): The gateway chassis, the preferred one first. Default: up to five gateway chassis with the physical
+        network, or else any chassis with it."
+      - "C(mtu): The physical network's MTU. Larger packets get an ICMP error. Default: C(1500)."
+    type: dict
+  subnets:
+    description:
+      - The subnets by name. If the stored network has subnets, the task fails without this key, unless C(prune_limit)
+        is C(100%).
+      - "C(cidr): An IPv4 subnet, an IPv6 subnet, or one of each. Required."
+      - "C(gateway): The guests' default gateway. In an isolated subnet it is a workload, and in a physical subnet an
+        existing router. Default: the first address."
+      - "C(addresses): The addresses that workloads can get. A physical subnet without C(vlan) requires them. Default:
+        the whole subnet, or its first 65,535 addresses for IPv6."
+      - "C(dns): The guests' DNS servers. Default: the uplink's servers, if the subnet can reach them."
+      - "C(domain): The workloads' DNS domain. Default: C(NETWORK.internal)."
+      - "C(mtu): The guests' MTU. IPv6 needs at least 1280. Default: the largest that fits the tunnels, or 1500 in a
+        physical subnet."
+      - "C(outside): C(nat) reaches the uplink with SNAT, C(routed) with the subnet's own addresses, and C(none) only
+        with floating IPs. Default: C(nat)."
+      - "C(isolated): Whether the subnet is cut off from all others. Default: C(false)."
+      - "C(physical): The physical network that the subnet is part of."
+      - "C(vlan): The VLAN in that physical network. Default: untagged."
+      - "C(link_local): The link-local IPv6 addresses that port security permits. C(any) suits all guests, but lets them
+        claim a neighbor's address. C(eui64) permits only the one derived from the MAC address. Default: C(any), or
+        C(eui64) in a physical subnet."
+      - "C(groups): Security groups for every workload in the subnet."
+      - "C(dhcp): Whether OVN provides DHCP, DHCPv6 and router advertisements, or their settings. Default: C(true)."
+      - "C(outside.ipv4): How IPv4 packets reach the uplink. Default: C(nat)."
+      - "C(outside.ipv6): How IPv6 packets reach the uplink. Default: C(nat)."
+      - "C(dhcp.router): Whether guests get a default route. Default: C(true)."
+      - "C(dhcp.lease_time): The IPv4 lease time in seconds. Default: C(3600)."
+      - "C(dhcp.bootfile_name): The file for a network boot."
+      - "C(dhcp.bootfile_name_alt): The boot file for clients other than iPXE."
+      - "C(dhcp.next_server): The boot server."
+      - "C(dhcp.tftp_server): The TFTP server (option 66)."
+      - "C(dhcp.tftp_server_address): The TFTP server's address (option 150)."
+      - "C(dhcp.path_prefix): The path prefix for PXELINUX (option 210)."
+    type: dict
+  workloads:
+    description:
+      - The interfaces of virtual machines and containers by name. A name with a range, such as C(web-[1:3]), stands for
+        several workloads.
+      - "C(subnet): The workload's subnet. It is required if the network has several. Default: the only subnet."
+      - "C(groups): Its security groups. A workload without a group is not filtered."
+      - "C(floating_ip): Its public addresses in the uplink. C(auto) chooses them."
+      - "C(forward): Maps ports of the router's public address to ports of the workload."
+      - "C(address): Its addresses in the subnet. Default: chosen once."
+      - "C(mac): Its MAC address. Default: chosen once."
+      - "C(port): The name of its logical switch port, which must be unique in the site. Default: C(port_prefix)
+        followed by the workload's name."
+      - "C(chassis): The only hosts that may run it. Omit this key for a virtual machine that migrates."
+      - "C(port_security): Additional addresses that it may use, as for VRRP. C(false) permits all MAC and IP addresses.
+        Default: C(true)."
+      - "C(on_demand): Whether it only runs at times, so that the C(health) playbook does not report its port as unused.
+        Default: C(false)."
+      - "C(was): Its previous name. The workload keeps that name's addresses."
+      - "C(routes): The subnets behind it, as behind a VPN server. They do not reach the uplink."
+      - "C(names): Additional DNS names, which workloads can share. A name with a dot gets no domain."
+    type: dict
+  load_balancers:
+    description:
+      - The load balancers by name.
+      - "C(port): The ports that clients connect to, at most 1,000. Required."
+      - "C(to): The backends. Required."
+      - "C(protocol): The transport protocol. Default: C(tcp)."
+      - "C(address): Its addresses, which load balancers with different ports can share. C(router) is the router's
+        public address. Default: C(auto)."
+      - "C(subnet): The subnet in which it gets its address. Default: the uplink."
+      - "C(health_check): Whether only responding backends get connections. IPv6 checks need OVN 23.03. Default:
+        C(true), except for SCTP."
+      - "C(was): Its previous name. The load balancer keeps that name's addresses."
+      - "C(names): Additional DNS names."
+      - "C(to.group): The security groups whose members are backends."
+      - "C(to.workloads): The workloads that are backends."
+      - "C(to.port): The backends' port, or one for each of the load balancer's ports. Default: the load balancer's
+        ports."
+    type: dict
+  security_groups:
+    description:
+      - The list of rules for each group. Traffic that no rule allows is dropped.
+      - "C(direction): C(ingress) for connections to the group's members, or C(egress) for connections from them.
+        Required."
+      - "C(action): C(allow), C(drop) or C(reject). Deny rules override all allow rules. Default: C(allow)."
+      - "C(protocol): The IP protocol, such as C(tcp), C(udp), C(icmp) or C(vrrp). Default: all protocols."
+      - "C(ports): The destination ports, for TCP, UDP and SCTP. Default: all ports."
+      - "C(type): The ICMP type. Default: all types."
+      - "C(code): The ICMP code. Default: all codes."
+      - "C(from): The sources of an ingress rule. Default: anywhere."
+      - "C(to): The destinations of an egress rule. Default: anywhere."
+      - "C(except): The sources or destinations that the rule leaves out."
+      - "C(family): Limits the rule to C(ipv4) or C(ipv6). Default: both."
+      - "C(stateful): Whether an allow rule tracks connections, so that replies pass. Default: C(true)."
+      - "C(log): Whether C(ovn-controller) logs the rule's packets. Default: C(false)."
+      - "C(severity): The severity of the log lines. Default: C(info)."
+      - "C(meter): The meter that limits the log lines. Default: C(unmatched.rate) for deny rules."
+      - "C(name): The rule's name in the log."
+      - "C(comment): A note that is stored with the rule."
+      - C(from), C(to) and C(except) take addresses, CIDRs, C(internet), and the following keys.
+      - "C(from.group): The members of security groups. C(PEER/NAME) is a peer's group, which deny rules and C(except)
+        cannot name."
+      - "C(from.subnet): All addresses of subnets."
+      - "C(from.workload): The addresses of workloads."
+      - "C(from.addresses): Addresses or CIDRs."
+      - "C(from.address_set): Address sets. In a deny rule, or a rule with C(except), C(document) must fill them."
+      - "C(from.internet): All public addresses outside the network and its peers."
+      - "C(from.groups): The same as C(group)."
+      - "C(from.subnets): The same as C(subnet)."
+      - "C(from.workloads): The same as C(workload)."
+    type: dict
+  unmatched:
+    description:
+      - The handling of packets that no rule allows, for workloads with a security group.
+      - "C(action): C(drop), or C(reject) to notify the sender. Default: C(drop)."
+      - "C(log): Whether C(ovn-controller) logs these packets. Default: C(false)."
+      - "C(rate): The log lines per second and chassis, for these packets and for each deny rule. Default: C(20)."
+    type: dict
+  peers:
+    description:
+      - The networks that this one connects to, by name. A link carries packets once both networks name each other.
+      - "C(cidr): The addresses that the peer may use. Narrower subnets of this network and of other peers are excluded.
+        Required."
+      - "C(subnets): This network's subnets that the link carries. Default: all that are neither isolated nor physical."
+      - "C(load_balancers): The peer's load balancers that these subnets use. The link must carry their addresses and
+        backends."
+    type: dict
+  document:
+    description:
+      - Additional rows, as for the C(topology) module. A row with the name of a generated row adds its values to that
+        row.
+    type: dict
+  addresses:
+    description:
+      - The C(addresses) result of an earlier run. Entries that are missing in the Northbound get these addresses again.
+      - "C(uplink): The router's addresses."
+      - "C(subnets): The source address of each subnet's health checks."
+      - "C(workloads): Each workload's MAC address and IP addresses."
+      - "C(floating_ips): Each workload's floating IPs."
+      - "C(load_balancers): Each load balancer's addresses."
+    type: dict
   state:
     description: With V(absent), remove all rows of the owner O(name). The other keys of the network are then ignored.
     type: str
     choices: [present, absent]
     default: present
-  port_prefix:
-    description:
-      - Begins the name of each workload's port, unless the workload has C(port). Port names are global, so each copy of
-        a network needs its own prefix.
-    type: str
-  uplink:
-    description:
-      - The connection of the router to a physical (provider) network. Without it, the subnets reach only each other.
-      - C(network) is the name of the physical network in the bridge mappings of the chassis, and C(vlan) a VLAN in it.
-        The module uses a switch that leads there, or else creates one, which all networks share.
-      - C(gateway) is the physical router with its prefix length, such as V(192.0.2.254/24), for each IP version. An
-        IPv6 router can be link-local.
-      - C(addresses) lists the free addresses for the router, floating IPs and load balancers, as ranges such as
-        V(192.0.2.10-192.0.2.99), single addresses or subnets. Several networks can have the same ranges. Addresses
-        outside of the subnet of C(gateway) must be routed to the router's address.
-      - C(dns) lists the DNS servers for the workloads.
-      - C(address) pins the router's own addresses.
-      - C(chassis) pins the gateways, the preferred one first. By default, the router gets up to five gateway chassis
-        that have the physical network, or any chassis that have it if none is a gateway.
-      - C(mtu) is that of the physical network, by default 1500. The router answers packets that are too large for it,
-        or for the subnets, with an ICMP error.
-    type: dict
-  subnets:
-    description:
-      - The subnets by name. For a network that has some, the task fails without this option, unless
-        O(prune_limit=100%).
-      - C(cidr) is an IPv4 subnet, an IPv6 subnet, or a list of both.
-      - C(gateway) is the address of the router, by default the first one.
-      - C(addresses) lists the ranges from which workloads get addresses. The default is the whole subnet, and for IPv6
-        its first 65,535 addresses.
-      - "C(outside) is V(nat) for SNAT, which is the default, V(routed) if the physical network has a route to the
-        subnet, or V(none) if only workloads with a floating IP may open connections to the outside. It can differ by IP
-        version, as in V({ipv4: nat, ipv6: routed})."
-      - C(isolated=true) connects the subnet to no other one, and gives its workloads no IPv4 default route. C(gateway)
-        can then name a workload that is their router.
-      - C(physical) names a physical network that the subnet is part of, and C(vlan) a VLAN in it. C(gateway) is then a
-        physical router. Without C(vlan), C(addresses) is required.
-      - C(dns) replaces the DNS servers of the uplink. C(domain) is the DNS domain, by default O(name) followed by
-        V(.internal).
-      - C(mtu) replaces the MTU that fits into the tunnels of the site, or 1500 in a physical subnet.
-      - C(link_local) tells which link-local IPv6 addresses port security permits. V(any) serves guests that choose a
-        random one, such as dhcpcd and NetworkManager, but lets a workload claim that of the router or of a neighbor.
-        V(eui64) permits only the one that follows from the MAC address. The default is V(any), and V(eui64) in a
-        physical subnet.
-      - C(groups) lists security groups that each of its workloads has, beside its own.
-      - C(dhcp=false) turns off DHCP, DHCPv6 and router advertisements. As a dictionary, it takes C(router=false) for no
-        default route, C(lease_time) in seconds, by default 3600, and OVN's options for a network boot over IPv4, which
-        are C(bootfile_name), C(bootfile_name_alt), C(next_server), C(tftp_server), C(tftp_server_address) and
-        C(path_prefix).
-    type: dict
-  workloads:
-    description:
-      - The virtual machines and containers by name. One with several interfaces has an entry for each.
-      - A name with a range, such as V(web-[1:3]), V(node-[01:12]) or V(db-[a:c]), stands for several equal workloads.
-        It cannot have the keys that name an address, a port or a previous name.
-      - C(subnet) is the name of its subnet. It is optional if there is only one.
-      - C(groups) lists its security groups. A workload without a group is not filtered.
-      - C(floating_ip) lists the addresses in the uplink at which it is reachable. V(auto) chooses one for each IP
-        version that its subnet and the uplink have, but if only one of two is V(routed), that version gets none.
-      - "C(forward) maps ports of the router's address in the uplink to its own, as in
-        V({2222: 22, 10000-10010/udp: 10000-10010})."
-      - C(address) and C(mac) pin its addresses.
-      - C(port) is the name of its logical switch port, by default the name of the workload. Port names are global.
-      - C(chassis) lists the only hosts that may run it. Omit it for a virtual machine that migrates.
-      - C(port_security) lists additional IP addresses or subnets that it may use, as for VRRP or routing. V(false)
-        permits all MAC and IP addresses.
-      - C(routes) lists the subnets that lie behind it, as behind a VPN server. The router leads there, port security
-        permits them, and the uplink passes none of their packets.
-      - C(names) lists further DNS names. One with a dot gets no domain, and several workloads can have the same.
-      - C(on_demand=true) means that it runs only at times. The playbook C(health) does not report its port as unused.
-      - C(was) is its previous name, whose addresses it takes over.
-    type: dict
-  load_balancers:
-    description:
-      - The load balancers by name.
-      - C(port) lists its ports and ranges such as V(8000-8010), at most 1,000 ports, and C(protocol) is V(tcp), which
-        is the default, V(udp) or V(sctp).
-      - C(to) has the backends as C(group), a list of security groups, or C(workloads). Its key C(port) has their port
-        if it is another one.
-      - It gets an address in the uplink, or in the subnet that C(subnet) names. C(address) pins it; V(router) is the
-        router's address in the uplink. Load balancers with different ports can share a pinned address.
-      - C(health_check=false) sends connections also to backends that do not respond. Before OVN 23.03, only IPv4
-        backends are checked. Before OVN 26.09, a backend that has never started gets connections too.
-      - C(names) lists further DNS names.
-      - C(was) is its previous name, whose addresses it takes over.
-    type: dict
-  security_groups:
-    description:
-      - The list of rules of each group, as for the filter P(northbound.ovn.security_groups#filter). Traffic that no
-        rule allows is dropped (default deny).
-      - "C(from) and C(to) can also have V({subnet: NAME}), V({workload: NAME}), V({group: PEER/NAME}) for a group of a
-        peer, and V(internet), which stands for all public addresses outside of the network and its peers."
-      - C(action) is V(allow), which is the default, V(drop) or V(reject). The last two win over each rule that allows,
-        and also hold for the floating IPs, forwards and load balancers that lead to a workload.
-      - C(except) takes addresses out of a rule, with the same words as C(from) and C(to).
-      - A rule with C(except), V(drop) or V(reject) cannot name an address set that O(document) does not fill. Neither
-        a refusal nor C(except) can name a group of a peer.
-    type: dict
-  unmatched:
-    description:
-      - What happens to the packets of workloads with a security group that no rule allows.
-      - C(action) is V(drop), which is the default, or V(reject). C(log=true) writes them to the log of ovn-controller.
-      - C(rate) limits the lines that each chassis logs in a second, by default 20. It also applies to each logged rule
-        that drops or rejects.
-    type: dict
-  peers:
-    description:
-      - The other networks to which this one consents to be connected, by name. A link carries packets once both
-        networks name each other, and never to a third network or an uplink.
-      - C(cidr) lists the addresses that the peer may use. Narrower subnets of this network and of other peers are
-        excluded from it.
-      - C(subnets) lists the own subnets that the link carries, by default all that are neither isolated nor physical.
-        The peer resolves the full DNS names of their workloads and load balancers.
-      - C(load_balancers) lists the load balancers of the peer that these subnets use. Their addresses and backends must
-        be in subnets that the peer lists.
-    type: dict
   expected_peers:
     description:
       - Those of O(peers) whose consent follows in the same run. The task does not warn that it waits for them. The
@@ -167,16 +206,6 @@ options:
     type: list
     elements: str
     default: []
-  document:
-    description:
-      - Additional rows, as in M(northbound.ovn.topology). A row with the name of a row of the network adds its values
-        to this row.
-    type: dict
-  addresses:
-    description:
-      - RV(addresses) of an earlier run. Entries that the Northbound does not have get these addresses again, for
-        instance after the database was lost.
-    type: dict
   managed_elsewhere:
     description:
       - Columns and keys that stay as they are in existing rows, such as V(options:requested-chassis). See
@@ -226,6 +255,7 @@ EXAMPLES = r"""
       network: public
       gateway: [192.0.2.254/24, "2001:db8::1/64"]
       addresses: [192.0.2.100, "2001:db8::100"]
+      dns: [192.0.2.53]
     subnets:
       main: {cidr: [10.1.0.0/24, "fd00:1::/64"]}
     workloads:

@@ -212,6 +212,10 @@ acls:
     kind:
       description: V(security_group), V(port_group) or V(switch).
       type: str
+    purpose:
+      description: For a port group that a network creates for its own filters, its purpose. Otherwise V(null).
+      type: str
+      sample: uplink filter of network shop
     rules:
       description:
         - The ACLs, each with C(direction) (V(ingress) for C(to-lport), V(egress) for C(from-lport)), C(tier),
@@ -219,6 +223,7 @@ acls:
         - C(after_lb) is V(true) for an egress rule that applies after load balancing.
         - C(traffic) lists C(services) such as V(tcp 5432) with their C(peers), such as V(group web). It is empty if
           this form cannot express the whole match.
+        - C(text) describes the security group rule from which a network has made the ACL, or is V(null).
         - C(origin) is V(rule) for an ACL that belongs to one of C(written_rules), also of another group, V(unmatched)
           for the default deny of a network, and otherwise V(null).
       type: list

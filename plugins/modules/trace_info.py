@@ -259,6 +259,10 @@ rows:
     table: {description: Table of the row., type: str, sample: ACL}
     uuid: {description: UUID of the row., type: str}
     name: {description: "Name of the row, or a short description if it has no name.", type: str}
+    title:
+      description: The rule or filter that the row belongs to, by the names in the network's definition.
+      returned: for rows that M(northbound.ovn.network) has generated
+      type: str
     of:
       description: Row to which it belongs, as C(table) and C(name); C(null) if there is none.
       type: dict

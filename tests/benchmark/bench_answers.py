@@ -63,7 +63,9 @@ def measure(command: list[str]) -> Cost:
 def compare(call: str, count: int) -> bool:
     """Print the row of a playbook, and return whether it keeps its limits."""
     name, *options = shlex.split(call)
-    pairs = [(measure(PING), measure(["ansible-playbook", f"northbound.ovn.{name}", *options])) for _ in range(count)]
+    pairs = [
+        (measure(PING), measure(["ansible-playbook", f"northbound.ovn.{name}", *options])) for _run in range(count)
+    ]
     runs = [run for _ping, run in pairs]
     lines = max(run.lines for run in runs)
     cpu_ratio = median(run.cpu / ping.cpu for ping, run in pairs)

@@ -36,7 +36,7 @@ def options(number: int) -> dict[str, Any]:
     return {
         "name": f"team{number}",
         "port_prefix": f"team{number}-",
-        "uplink": {"network": "public", "gateway": "198.18.0.1/16", "addresses": "198.18.0.0/16"},
+        "uplink": {"network": "public", "gateway": "198.18.0.1/16", "addresses": "198.18.0.0/16", "dns": []},
         "subnets": {"main": {"cidr": "10.1.0.0/24", "groups": ["all"]}},
         "workloads": {"bastion": {"floating_ip": "auto"}, f"vm-[2:{WORKLOADS}]": {}},
         "load_balancers": {"website": {"port": 80, "to": {"workloads": "vm-[2:3]"}}},

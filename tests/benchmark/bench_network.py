@@ -43,7 +43,7 @@ def options(numbers: Iterable[int]) -> dict[str, Any]:
     }
     return {
         "name": "shop",
-        "uplink": {"network": "public", "gateway": "198.18.0.1/16", "addresses": "198.18.0.0/16"},
+        "uplink": {"network": "public", "gateway": "198.18.0.1/16", "addresses": "198.18.0.0/16", "dns": []},
         "subnets": {
             name: {"cidr": f"10.{int(name[1:]) // 256}.{int(name[1:]) % 256}.0/24"}
             for name in {str(one["subnet"]) for one in workloads.values()}

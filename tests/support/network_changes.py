@@ -18,7 +18,7 @@ UPLINK = {**DUAL_UPLINK, "addresses": ["192.0.2.10-192.0.2.24", "192.0.2.40-192.
 SUBNETS = {
     "four": {"cidr": "10.1.0.0/28", "outside": "none"},
     "both": {"cidr": ["10.2.0.0/28", "fd00:2::/124"]},
-    "six": {"cidr": "fd00:3::/124"},
+    "six": {"cidr": "fd00:3::/124", "dns": []},
     "alone": {"cidr": "10.1.0.0/28", "isolated": True},
     "vlan": {"cidr": "198.51.100.0/27", "physical": "public", "vlan": 7},
 }
@@ -81,6 +81,7 @@ def live(remotes: dict[str, Any], name: str, seed: int) -> tuple[dict[str, Any],
         renamed = change(network, chance, f"{name}{step}")
         result = run_module("network", {**remotes, **network}, warnings=True)
         warnings = [text for text in warning_texts(result) if not LOSSES.match(text)]
+        warnings = [text for text in warnings if "allow rules see its backends" not in text]  # true of random backends
         assert not warnings or (step == 0 and all("shares its physical network" in text for text in warnings)), warnings
         after = flat(result["addresses"])
         for (kind, entry), words in after.items():

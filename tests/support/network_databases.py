@@ -91,6 +91,8 @@ class Networks:
         """Apply a network, which must give exactly the expected warning, beside the one about its losses."""
         result = run_module("network", {**self.remotes, **options}, check=check, warnings=True)
         found = [text for text in warning_texts(result) if not LOSSES.match(text)]
+        if "EDNS" not in warns:  # every network gets this warning on OVN 23.03
+            found = [text for text in found if "queries with EDNS" not in text]
         assert [warns in text for text in found] == [True] * bool(warns), found
         return result
 

@@ -32,7 +32,7 @@ def tenant(number: int, size: int = 100) -> dict[str, Any]:
 
     return {
         "name": name,
-        "uplink": {"network": "public", "gateway": "198.18.0.1/16", "addresses": "198.18.0.0/16"},
+        "uplink": {"network": "public", "gateway": "198.18.0.1/16", "addresses": "198.18.0.0/16", "dns": []},
         "subnets": {"web": {"cidr": "10.1.0.0/24"}, "app": {"cidr": "10.2.0.0/24"}, "db": {"cidr": "10.3.0.0/24"}},
         "workloads": workloads,
         "load_balancers": {"website": {"port": 80, "to": {"group": "web"}}},

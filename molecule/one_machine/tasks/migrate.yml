@@ -3,7 +3,7 @@
 - name: Create a network for a small machine
   northbound.ovn.network:
     name: moving
-    uplink: {network: public, gateway: 192.168.250.1/24, addresses: 192.168.250.100-192.168.250.199, chassis: [h1, h2, h3]}
+    uplink: {network: public, gateway: 192.168.250.1/24, addresses: 192.168.250.100-192.168.250.199, chassis: [h1, h2, h3], dns: []}
     subnets:
       main: {cidr: 10.3.0.0/24}
     workloads:

@@ -9,7 +9,7 @@ import re
 import socket
 from collections.abc import Iterable
 from functools import lru_cache, partial
-from ipaddress import IPv4Address, IPv6Address, ip_interface
+from ipaddress import IPv6Address, ip_interface
 from typing import NamedTuple, Optional
 
 _MAC = re.compile(r"[0-9A-Fa-f]{1,2}(?::[0-9A-Fa-f]{1,2}){5}")
@@ -124,14 +124,26 @@ def number_of(word: str) -> Optional[int]:
 
 def text_of(number: int) -> str:
     """Return the canonical form of an address from `number_of`."""
-    return str(IPv6Address(number - IPV6) if number >= IPV6 else IPv4Address(number))
+    if number >= IPV6:
+        return str(IPv6Address(number - IPV6))
+    return socket.inet_ntoa(number.to_bytes(4, "big"))
+
+
+def version_of(address: int) -> int:
+    """Return the IP version of an address."""
+    return 6 if address >= IPV6 else 4
+
+
+def version_of_text(address: str) -> int:
+    """Return the IP version of an address or subnet that is written as text."""
+    return 6 if ":" in address else 4
 
 
 def parse_numbers(text: str) -> tuple[Optional[str], list[int]]:
     """Return the MAC address and the IP addresses of an element, as `parse_entry` does, but the latter as numbers."""
-    if text[2:18:3] == "::::: " and len(text) < 34:  # most entries have one MAC and one IPv4 address
+    if text[2:18:3] == "::::: " and " " not in text[18:]:  # most entries have one MAC and one IPv4 address
         try:
-            return text[:17].lower(), [_from_bytes(_pack_ipv4(text[18:]), "big")]
+            return text[:17].lower(), [_from_bytes(_pack_ipv4(text[18:].partition("/")[0]), "big")]
         except (OSError, ValueError):
             return _parse_numbers(text)
     return _parse_numbers(text)

@@ -16,7 +16,6 @@ from ansible.module_utils.basic import AnsibleModule
 from .._base.errors import ConnectFailed
 from .._manage.network.apply import Guards, apply_network
 from .._manage.network.chassis import ChassisNetworks, read_chassis
-from .._manage.network.losses import loss_warning
 from .._manage.network.model import DesiredNetwork
 from .._manage.network.options import KEYS, read_network
 from .manage_document import apply_options, how_to_undo, journal_of_site, recorded, result_of
@@ -43,9 +42,9 @@ def manage_network(module: AnsibleModule) -> dict[str, Any]:
         chassis = chassis_of_site(params, network)
         applied = apply_network(client, network, chassis, guards, **apply_options(module, record))
     warn(module, applied.warnings)
-    if applied.losses and applied.outcome.changes:
+    if applied.losses:
         # Ansible shows a text only once, so a play that checks the change first does not repeat the losses.
-        warn(module, [loss_warning(network.name, applied.losses)])
+        warn(module, [applied.losses])
         if record.backup_file:
             warn(module, [f"network {network.name}: the task has written a backup. {how_to_undo(record)}"])
     return {**result_of(module, applied.outcome, record, f"network {network.name}"), **applied.results}

@@ -13,8 +13,8 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import NotFound
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.model import group_name
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn import marks
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.names import RowNames
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.row_marks import workload_marks, workload_name
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import OWNER_KEY
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.host_names import is_reserved
 
@@ -34,7 +34,7 @@ def logins(rows: Iterable[Row], network: str, jump: str | None) -> dict[str, Log
     workloads = {
         row["name"]: row
         for row in rows
-        if row["external_ids"].get(OWNER_KEY) == network and marks.WORKLOAD in row["external_ids"]
+        if row["external_ids"].get(OWNER_KEY) == network and workload_name(row["external_ids"])
     }
     if not workloads:
         raise NotFound(
@@ -60,8 +60,10 @@ def _groups(row: Row, network: str) -> list[str]:
 
     All begin with the name that the user has given, so a row cannot name any other group.
     """
-    prefix = group_name(network, "sg_")
-    groups = [network, f"{network}_subnet_{row['external_ids'].get(marks.SUBNET, '')}"]
+    prefix = RowNames(network).security_group("")
+    groups = [network]
+    if workload := workload_marks(row["external_ids"]):
+        groups.append(f"{network}_subnet_{workload.subnet}")
     for name in row["port_groups"]:
         if name.startswith(prefix):
             groups.append(f"{network}_{name.removeprefix(prefix)}")
@@ -88,8 +90,8 @@ def _address(row: Row, origin: Row | None, holders: Counter[str]) -> tuple[str, 
     if origin:
         is_ipv6 = {":" in address for address in origin["ips"]}
         addresses = [address for address in addresses if (":" in address) in is_ipv6]
-    else:
-        floating = _addresses(row["external_ids"].get(marks.FLOATING_IPS, "").split())
+    elif workload := workload_marks(row["external_ids"]):
+        floating = _addresses(workload.floating_ips)
         if floating:
             return floating[0], ""
 

@@ -184,7 +184,7 @@ def _ask(site: Site, question: str) -> Row:
     ("question", "fine"),
     [
         ("store/front pg-1.crm.internal", "store routes it to its peer crm"),
-        ("store/front fd00:20::5", 'the rule "ingress tcp 80 from group store/web" of the group pg allows it'),
+        ("store/front fd00:20::5", 'the rule "tcp 80 from group store/web" of group crm/pg allows it'),
         ("store/front crm/sql", "the load balancer crm-sql has a backend"),
         ("red/attacker red/target-1", "red-target-1 is up on hv1"),
         ("job mirror", "mirror is up on hv1"),

@@ -23,6 +23,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 GUIDE = (ROOT / "docs" / "overview.md").read_text()
 UPLINK = {
+    "dns": [],
     "network": "public",
     "gateway": "192.0.2.254/24",
     "addresses": "192.0.2.10-192.0.2.99",

@@ -22,7 +22,7 @@ def test_tutorial_writes_the_files_of_the_example() -> None:
         if file:
             written[file.name] += file.content
     paths = [EXAMPLE / "ansible.cfg", *EXAMPLE.glob("inventory/**/*.yml"), *EXAMPLE.glob("documents/*/*")]
-    expected = {str(path.relative_to(EXAMPLE)): path.read_text().removeprefix("---\n") for path in paths}
+    expected = {str(path.relative_to(EXAMPLE)): path.read_text().split("---\n")[-1] for path in paths}
     expected["inventory/hosts.yml"] += "    h3: {ovn_address: 10.194.0.23}\n"  # the demo starts without it
     assert written == expected
 

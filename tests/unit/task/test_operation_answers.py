@@ -71,8 +71,8 @@ CHANGES: dict[str, tuple[dict[str, Any], str]] = {
 }
 
 
-def answer(name: str, run: dict[str, Any] = RUN, **arguments: Any) -> str:
-    return "\n".join(plan(f"{name}_answer", run, **{**CHANGES[name][0], **arguments}))
+def answer(name: str, run: dict[str, Any] | None = None, **arguments: Any) -> str:
+    return "\n".join(plan(f"{name}_answer", run or RUN, **{**CHANGES[name][0], **arguments}))
 
 
 @pytest.mark.parametrize("name", CHANGES)

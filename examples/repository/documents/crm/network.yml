@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../network.schema.json
 ---
 name: crm
 subnets:

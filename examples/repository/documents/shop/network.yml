@@ -1,9 +1,11 @@
+# yaml-language-server: $schema=../../network.schema.json
 ---
 name: shop
 uplink:
   network: public
   gateway: 203.0.113.254/24
   addresses: 203.0.113.10-203.0.113.99
+  dns: [203.0.113.254]
 subnets:
   front: {cidr: 10.10.1.0/24}
   back: {cidr: 10.10.2.0/24}

@@ -9,18 +9,12 @@ from dataclasses import dataclass
 from ipaddress import ip_network
 from typing import Optional
 
-from ..._base.ovsdb.client import Client, Select
-from ..._manage.network.model import group_name
-from ..._ovn import marks
 from ..._ovn.graph.routers import localnet, read_router
-from ..._ovn.peer_consents import PeerConsent
-from ..._ovn.southbound.read import native_rows, rows_of, where
+from ..._ovn.network.names import RowNames
+from ..._ovn.network.peer_consents import PeerConsent
 from .internet import contains, is_internet
 from .networks import MarkedNetworks, NetworkSubnet
 from .path import ConnectionPath
-
-_GROUPS = Select("Port_Group", (), ("acls",))
-_ACLS = Select("ACL", (), ("direction", "match"))
 
 
 @dataclass(frozen=True)
@@ -70,7 +64,7 @@ def find_crossing(path: ConnectionPath) -> Optional[NetworkCrossing]:
         end = _subnet_of_address(networks, start.network, link, packet.destination)
         if end is None and link:
             return NetworkCrossing(networks, packet.source, packet.destination, start, None, link.peer, True)
-    if end is None or _enters(path, end) or _is_open_to_the_outside(path, northbound, networks, end):
+    if end is None or _enters(path, end) or _is_open_to_the_outside(path, networks, end):
         return None
     is_certain = bool(meant) or not path.exits
     return NetworkCrossing(networks, packet.source, packet.destination, start, end, end.network, is_certain)
@@ -80,7 +74,7 @@ def _subnet_of_sender(path: ConnectionPath, networks: MarkedNetworks, network: s
     """Return the subnet of the sender, unless it is physical: its packets then take the routers outside OVN."""
     if localnet(path.network, path.network.port(path.sender.name, "from")["datapath"]):
         return None
-    name = path.sender.external_ids.get(marks.SUBNET)
+    name = path.sender.subnet
     return next((subnet for subnet in networks.subnets(network) if subnet.name == name), None)
 
 
@@ -95,7 +89,7 @@ def _subnet_of_named(path: ConnectionPath, networks: MarkedNetworks, network: st
     """Return the subnet of the receiver that the question names; `None` for a load balancer in the uplink."""
     subnets = [subnet for subnet in networks.subnets(network) if subnet.cidr_of(path.trace.packet.destination)]
     if path.question.named in path.ports:  # an isolated subnet can have the addresses of another one
-        name = path.ports[path.question.named].external_ids.get(marks.SUBNET)
+        name = path.ports[path.question.named].subnet
         subnets = [subnet for subnet in subnets if subnet.name == name]
     return subnets[0] if subnets else None
 
@@ -151,27 +145,13 @@ def _enters(path: ConnectionPath, subnet: NetworkSubnet) -> bool:
     return any(step.datapath_type == "switch" and step.datapath == subnet.switch for step in path.trace.own_steps)
 
 
-def _is_open_to_the_outside(
-    path: ConnectionPath, northbound: Client, networks: MarkedNetworks, subnet: NetworkSubnet
-) -> bool:
+def _is_open_to_the_outside(path: ConnectionPath, networks: MarkedNetworks, subnet: NetworkSubnet) -> bool:
     """Return whether the packet takes the uplink to a subnet that is physical, or that its uplink does not hide."""
-    uplink = f"{path.sender.network}-to-uplink"
+    uplink = RowNames(path.sender.network or "").uplink_router_port
     # The next hop can be the router of that subnet, so the packet never leaves OVN.
     asks_next_hop = any(step.is_generated and step.outport == uplink for step in path.trace.steps)
     if not path.exits and not asks_next_hop:
         return False
     if not networks.is_at_router(subnet):
         return any(port["type"] == "localnet" for port in path.network.of_switch(subnet.switch))
-    if not path.network.find(f"{subnet.network}-to-uplink"):
-        return False
-    return not _uplink_hides(northbound, subnet.network, path.trace.packet.destination)
-
-
-def _uplink_hides(northbound: Client, network: str, address: str) -> bool:
-    """Return whether the filter of a network's uplink lists an address. No mark has `outside` of a subnet."""
-    (groups,) = native_rows(northbound, where(_GROUPS, "name", group_name(network, "uplink")))
-    for acl in rows_of(northbound, _ACLS, groups[0]["acls"] if groups else []):
-        words = [word.strip("{}(),") for word in acl["match"].split()]
-        if acl["direction"] == "to-lport" and any(contains(word, address) for word in words):
-            return True
-    return False
+    return subnet.cidr_of(path.trace.packet.destination) in networks.stored(subnet.network).routed_cidrs

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Optional
 
 from ..._base.addresses import split_endpoint
-from ..._ovn import marks
+from ..._ovn.network.row_marks import workload_name
 from ..._verify.acls.default_drop import DefaultDrop, is_default_drop
 from ..._verify.acls.stored import StoredAcl, StoredAcls
 from ..._verify.acls.terms import FilteredPacket
@@ -61,5 +61,5 @@ def _name_of(path: ConnectionPath, address: str) -> str:
         return "the internet"
     for port in path.ports.values():
         if port.type == "" and any(address in entry.split() for entry in port.addresses):
-            return port.external_ids.get(marks.WORKLOAD, port.name)
+            return workload_name(port.external_ids) or port.name
     return address

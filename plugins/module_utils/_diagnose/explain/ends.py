@@ -15,10 +15,10 @@ from typing import NamedTuple, Optional
 from ..._base.addresses import ips_of
 from ..._base.errors import Ambiguous, InvalidValue, NotFound, few
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn import marks
 from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Network, Row, is_address
 from ..._ovn.graph.routers import localnet
+from ..._ovn.network.row_marks import workload_marks
 from ..._ovn.southbound.read import native_rows, where, with_external_id
 from ..._ovn.tables.nearest import suggestion
 from ..._verify.reachability.internet import Internet
@@ -104,7 +104,8 @@ def _ports_with_route_to(southbound: Client, address: str) -> list[str]:
     (rows,) = native_rows(southbound, _MARKED_PORTS)
     ports = []
     for row in rows:
-        if any(contains(cidr, address) for cidr in row["external_ids"].get(marks.ROUTES, "").split()):
+        workload = workload_marks(row["external_ids"])
+        if workload and any(contains(cidr, address) for cidr in workload.routes):
             ports.append(row["logical_port"])
     return ports
 

@@ -7,10 +7,9 @@ from __future__ import annotations
 
 from typing import Optional
 
-from ..._manage.network.model import group_name
 from ..._ovn.fault import Fault, Trait
-from ..._ovn.peer_consents import peer_link
-from ..marked_rules import marked_rule
+from ..._ovn.network.names import InternalGroup, RowNames
+from ..._ovn.network.rule_marks import marked_rule
 from .path import ConnectionPath
 from .trace import POLICY, ROUTE, FlowRule
 
@@ -57,7 +56,7 @@ def _rules(path: ConnectionPath, cause: Optional[Fault]) -> list[str]:
 
 def _only_tracks(rule: FlowRule) -> bool:
     """Return whether a rule is the ACL with which a network makes its switches track connections."""
-    return rule.table == "ACL" and rule.parent == group_name(rule.owner or "", "senders")
+    return rule.table == "ACL" and rule.internal_group is InternalGroup.SENDERS
 
 
 def _doubtful_rules(path: ConnectionPath, cause: Optional[Fault]) -> set[str]:
@@ -86,14 +85,16 @@ def _acl_allows(acl: FlowRule) -> str:
     if acl.mark:
         return f"the {acl.mark} allows it"
     rule = marked_rule(acl.columns)
-    if rule and not rule.is_refusal:
-        return f'the rule "{rule.direction} {rule.packets}" of the group {rule.group} allows it'
+    if rule and rule.is_refusal:
+        return f"the {acl.title} lets OVN answer DNS queries"
+    if acl.title:
+        return f"the {acl.title} allows it"
     return f"the ACL {acl.name} of {acl.parent or ''} allows it"
 
 
 def _route_forwards(route: FlowRule) -> str:
     port = route.columns["output_port"] or ""
-    any_link = peer_link(route.owner or "", "")
+    any_link = RowNames(route.owner or "").peer_link("")
     if route.owner and port.startswith(any_link):
         return f"{route.owner} routes it to its peer {port.removeprefix(any_link)}"
     return f"{route.parent or ''} routes it by {route.name}"

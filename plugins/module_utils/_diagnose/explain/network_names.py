@@ -10,8 +10,8 @@ from typing import NamedTuple, Optional
 from ..._base.addresses import host, ips_of
 from ..._base.errors import NotFound
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn import marks
 from ..._ovn.graph.ports import Row
+from ..._ovn.network.row_marks import balancer_marks, subnet_marks, workload_name
 from ..._ovn.southbound.read import native_rows, where, with_external_id
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.nearest import suggestion
@@ -41,13 +41,13 @@ def find_in_network(northbound: Optional[Client], option: str, name: str) -> Opt
         return None
     selects = [with_external_id(select, OWNER_KEY, network) for select in (_PORTS, _BALANCERS)]
     ports, balancers = native_rows(northbound, *selects)
-    workloads = _by_mark(ports, marks.WORKLOAD)
+    workloads = {workload: port for port in ports if (workload := workload_name(port["external_ids"]))}
     if not workloads:
         return None
     if short_name in workloads:
         return NetworkEnd(network, workloads[short_name]["name"], [])
 
-    services = _by_mark([row for row in balancers if row["vips"]], marks.LOAD_BALANCER) if option == "to" else {}
+    services = _balancers_by_name(balancers) if option == "to" else {}
     if short_name in services:
         return NetworkEnd(network, None, ips_of(map(host, services[short_name]["vips"])))
     raise NotFound(
@@ -58,8 +58,13 @@ def find_in_network(northbound: Optional[Client], option: str, name: str) -> Opt
     )
 
 
-def _by_mark(rows: list[Row], mark: str) -> dict[str, Row]:
-    return {row["external_ids"][mark]: row for row in rows if mark in row["external_ids"]}
+def _balancers_by_name(rows: list[Row]) -> dict[str, Row]:
+    balancers = {}
+    for row in rows:
+        marked = balancer_marks(row["external_ids"])
+        if marked and not marked.is_forward and row["vips"]:
+            balancers[marked.name] = row
+    return balancers
 
 
 def are_of_two_networks(northbound: Optional[Client], port: str, other: Optional[str]) -> bool:
@@ -68,7 +73,7 @@ def are_of_two_networks(northbound: Optional[Client], port: str, other: Optional
         return False
     networks: set[Optional[str]] = set()
     for rows in native_rows(northbound, where(_PORTS, "name", port), where(_PORTS, "name", other)):
-        networks.update(row["external_ids"].get(OWNER_KEY) for row in rows if marks.WORKLOAD in row["external_ids"])
+        networks.update(row["external_ids"].get(OWNER_KEY) for row in rows if workload_name(row["external_ids"]))
     return len(networks) == 2
 
 
@@ -81,6 +86,6 @@ def networks_with_record(northbound: Optional[Client], name: str) -> list[str]:
     networks = []
     for owner in sorted(filter(None, owners)):
         (switches,) = native_rows(northbound, with_external_id(_SWITCHES, OWNER_KEY, owner))
-        if any(marks.SUBNET in switch["external_ids"] for switch in switches):
+        if any(subnet_marks(switch["external_ids"]) for switch in switches):
             networks.append(owner)
     return networks

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Describe an ACL that stops a packet in the words of the module `network`: a refusal, or the filter of the uplink."""
+"""Describe an ACL that stops a packet in the terms of a network definition: a rule, or a built-in filter."""
 
 from __future__ import annotations
 
@@ -10,17 +10,41 @@ from dataclasses import replace
 from typing import Optional
 
 from ..._base.errors import few
-from ..._manage.network.model import group_name
-from ..._ovn import marks
 from ..._ovn.fault import Code, Fault
-from ..marked_rules import MarkedRule, marked_rule
+from ..._ovn.network.generated import RouterFilter, router_filter_of
+from ..._ovn.network.names import InternalGroup, RowNames
+from ..._ovn.network.row_marks import workload_name
+from ..._ovn.network.rule_marks import marked_rule
+from ..._ovn.network.rule_records import RuleRecord
+from ..._ovn.network.rule_text import packets_text, rule_title
 from .internet import is_internet
 from .networks import MarkedNetworks
 from .path import ConnectionPath
 from .trace import FlowRule, PacketTrace, TraceStep
 
+_REMEDIES = {
+    InternalGroup.UPLINK: (
+        "Inside addresses do not cross the uplink. Use a floating IP, a forward or a load balancer, "
+        "or change the subnet's outside key."
+    ),
+    InternalGroup.NAME_LOOKUPS: (
+        "Without a rule, only the network's own names resolve. "
+        "Add {direction: egress, protocol: udp, ports: [53]} to one of the sender's security groups."
+    ),
+    InternalGroup.UNSECURED: "The sender uses a MAC address of OVN's DHCP server or health checks. Change it.",
+    InternalGroup.DNS_GUARD: "Use another source port, or upgrade to OVN 25.03, which does not need this filter.",
+    RouterFilter.DHCP: "Networks with security groups route no DHCP requests. Use a DHCP server in the same subnet.",
+    RouterFilter.LINK_LOCAL: "Use the workload's own IPv6 address instead of a link-local one.",
+    RouterFilter.CLOSED_SUBNET: "Set the subnet's outside key to nat or routed, or give the workload a floating IP.",
+    RouterFilter.ANTI_SPOOFING: (
+        "The router has no route back to the source address through the port at which the packet arrives. "
+        "Check this address, the routes of the workloads, and the cidr of each peer."
+    ),
+    RouterFilter.PEERING: "Check the cidr, subnets and load_balancers keys under peers, in both networks.",
+}
 
-def refusal_of(step: Optional[TraceStep]) -> Optional[MarkedRule]:
+
+def refusal_of(step: Optional[TraceStep]) -> Optional[RuleRecord]:
     """Return the rule that drops or rejects, if a step has one of its ACLs."""
     if step is None or step.rule is None or step.rule.table != "ACL":
         return None
@@ -31,17 +55,40 @@ def refusal_of(step: Optional[TraceStep]) -> Optional[MarkedRule]:
 def in_words_of_network(
     path: ConnectionPath, trace: PacketTrace, last: TraceStep, cause: Fault, is_reply: bool
 ) -> Optional[Fault]:
-    """Return the cause if the ACL of the last step is a refusal, or hides routes from the uplink."""
-    if last.rule is None or last.rule.owner is None:
+    """Return the cause if the ACL of the last step belongs to a network's rule or built-in filter."""
+    if last.rule is None or last.rule.owner is None or last.rule.title is None:
         return None
     network = last.rule.owner
     cause = replace(cause, seen=_seen(last, last.rule))
     refusal = refusal_of(last)
     if refusal:
         return _refused(path, trace, cause, refusal, network, is_reply)
-    if _is_filter_of_uplink(last.rule):
-        return _route_is_hidden(path, trace, cause, last.rule, network)
-    return None
+    if rule := marked_rule(last.rule.columns):
+        return _excepted(cause, rule, network)
+    if _is_filter_of_uplink(last.rule) and (hidden := _route_is_hidden(path, trace, cause, last.rule, network)):
+        return hidden
+    return in_words_of_filter(last.rule, cause, is_reply)
+
+
+def in_words_of_filter(rule: FlowRule, cause: Fault, is_reply: bool) -> Optional[Fault]:
+    """Return the cause if an ACL or policy belongs to a network's built-in filter, which the user cannot edit."""
+    if rule.title is None or rule.owner is None:
+        return None
+    purpose = rule.internal_group or router_filter_of(RowNames(rule.owner), rule.columns)
+    if purpose not in _REMEDIES:
+        return None
+    text = f"The {rule.title} drops {'the reply' if is_reply else 'the packet'}."
+    return replace(cause, text=text, remedy=_REMEDIES[purpose], commands=())
+
+
+def _excepted(cause: Fault, rule: RuleRecord, network: str) -> Fault:
+    """Return the cause if the `except` key of an allow rule closes a load balancer or forward."""
+    text = f"The {rule_title(rule, {})} excepts this load balancer or forward, or one of its backends."
+    remedy = (
+        f"If the packet should pass, allow all backends and their port in another rule of security_groups.{rule.group} "
+        f"of the network {network}."
+    )
+    return replace(cause, text=text, remedy=remedy, commands=())
 
 
 def uplink_hides_the_source(path: ConnectionPath) -> Iterator[Fault]:
@@ -55,18 +102,16 @@ def uplink_hides_the_source(path: ConnectionPath) -> Iterator[Fault]:
 
 
 def _is_filter_of_uplink(rule: FlowRule) -> bool:
-    if rule.table != "ACL" or rule.owner is None:
-        return False
-    return rule.parent == group_name(rule.owner, "uplink") and rule.columns["action"] == "drop"
+    return rule.internal_group is InternalGroup.UPLINK and rule.columns["action"] == "drop"
 
 
 def _seen(step: TraceStep, acl: FlowRule) -> str:
     """Return the evidence without the match, which can list hundreds of subnets."""
-    return f"An ACL of the port group {acl.parent} stops it in the switch {step.datapath}."
+    return f"The {acl.title} stops it in the switch {step.datapath}."
 
 
 def _refused(
-    path: ConnectionPath, trace: PacketTrace, cause: Fault, rule: MarkedRule, network: str, is_reply: bool
+    path: ConnectionPath, trace: PacketTrace, cause: Fault, rule: RuleRecord, network: str, is_reply: bool
 ) -> Fault:
     noun = "the reply" if is_reply else "the packet"
     if rule.direction == "ingress":
@@ -82,7 +127,9 @@ def _refused(
     )
     if rule.direction == "egress" and len(path.targets.receivers) > 1:
         remedy += " One refused backend closes the whole load balancer."
-    text = f"A rule of the security group {rule.group} {rule.action}s {noun}: {rule.direction} {rule.packets}."
+    text = (
+        f"A rule of the security group {rule.group} {rule.action}s {noun}: {rule.direction} {packets_text(rule, {})}."
+    )
     return replace(cause, text=text, remedy=remedy)
 
 
@@ -113,7 +160,7 @@ def _workload_with(path: ConnectionPath, network: str, address: str) -> Optional
     """Return the name of the workload on the path that has an address in a network."""
     for port in path.ports.values():
         if port.network == network and any(address in entry.split() for entry in port.addresses):
-            return port.external_ids[marks.WORKLOAD]
+            return workload_name(port.external_ids)
     return None
 
 

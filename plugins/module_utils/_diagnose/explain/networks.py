@@ -5,23 +5,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from functools import cached_property
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn import marks
-from ..._ovn.graph.ports import Row
-from ..._ovn.peer_consents import Consents, consents_of
-from ..._ovn.southbound.read import native_rows, with_external_id
-from ..._ovn.tables.columns import OWNER_KEY
+from ..._ovn.network.peer_consents import Consents, consents_of
+from ..._ovn.network.read import read_stored_network
+from ..._ovn.network.row_marks import subnet_marks
+from ..._ovn.network.rows import SWITCHES
+from ..._ovn.network.stored import StoredNetwork
+from ..._ovn.southbound.read import native_rows
 from .internet import contains
 
 _SWITCHES = Select("Logical_Switch", (), ("name", "external_ids"))
 _LINKS = Select("Logical_Router_Port", (("peer", "!=", ["set", []]),), ("name", "external_ids"))
-_ROUTERS = Select("Logical_Router", (), ("name", "ports"))
-_ROUTER_PORTS = Select("Logical_Router_Port", (), ("_uuid", "name"))
-_BALANCERS = Select("Load_Balancer", (), ("external_ids",))
-_PORTS = Select("Logical_Switch_Port", (), ("external_ids",))
 
 
 class NetworkSubnet(NamedTuple):
@@ -49,7 +47,13 @@ class MarkedNetworks:
 
     def __init__(self, northbound: Client) -> None:
         self._northbound = northbound
-        self._rows: dict[tuple[Select, str], list[Row]] = {}
+        self._networks: dict[tuple[str, bool], StoredNetwork] = {}
+
+    def stored(self, network: str, with_workloads: bool = False) -> StoredNetwork:
+        """Return a network."""
+        if (network, with_workloads) not in self._networks:
+            self._networks[network, with_workloads] = read_stored_network(self._northbound, network, with_workloads)
+        return self._networks[network, with_workloads]
 
     @cached_property
     def consents(self) -> Consents:
@@ -63,7 +67,7 @@ class MarkedNetworks:
 
     def subnets(self, network: str) -> list[NetworkSubnet]:
         """Return the subnets of a network."""
-        return _subnets(self._own_rows(_SWITCHES, network))
+        return _subnets(switch.values for switch in self.stored(network).rows.own(SWITCHES))
 
     def subnets_with(self, address: str) -> list[NetworkSubnet]:
         """Return the subnets of all networks that contain an address."""
@@ -72,50 +76,36 @@ class MarkedNetworks:
 
     def is_at_router(self, subnet: NetworkSubnet) -> bool:
         """Return whether the router of its network has a port in a subnet: it is neither isolated nor physical."""
-        name = f"{subnet.network}-to-{subnet.name}"
-        uuids = {port["_uuid"] for port in self._own_rows(_ROUTER_PORTS, subnet.network) if port["name"] == name}
-        for router in self._own_rows(_ROUTERS, subnet.network):
-            if router["name"] == subnet.network and not uuids.isdisjoint(router["ports"]):
-                return True
-        return False
+        record = self.stored(subnet.network).subnets.get(subnet.name)
+        return record is not None and record.at_router
 
     def balancer_with(self, network: str, address: str) -> Optional[str]:
         """Return the name of a network's load balancer with an address."""
-        for row in self._own_rows(_BALANCERS, network):
-            if address in row["external_ids"].get(marks.ADDRESSES, "").split():
-                name: Optional[str] = row["external_ids"].get(marks.LOAD_BALANCER)
+        for name, balancer in self.stored(network).balancers.items():
+            if address in balancer.address:
                 return name
         return None
 
     def uses(self, network: str, address: str) -> bool:
         """Return whether a workload or load balancer of a network has an address."""
-        for port in self._own_rows(_PORTS, network):
-            interfaces = port["external_ids"].get(marks.ADDRESSES, "").split()
-            if any(interface.partition("/")[0] == address for interface in interfaces):
+        for workload in self.stored(network, with_workloads=True).workloads.values():
+            if address in workload.address:
                 return True
         return self.balancer_with(network, address) is not None
 
     def route_to(self, network: str, address: str) -> Optional[MarkedRoute]:
         """Return the route of a network's workload that contains an address."""
-        for port in self._own_rows(_PORTS, network):
-            ids = port["external_ids"]
-            for cidr in ids.get(marks.ROUTES, "").split():
+        for workload in self.stored(network, with_workloads=True).workloads.values():
+            for cidr in workload.routes:
                 if contains(cidr, address):
-                    return MarkedRoute(ids.get(marks.WORKLOAD, ""), cidr)
+                    return MarkedRoute(workload.name, cidr)
         return None
 
-    def _own_rows(self, select: Select, network: str) -> list[Row]:
-        if (select, network) not in self._rows:
-            (rows,) = native_rows(self._northbound, with_external_id(select, OWNER_KEY, network))
-            self._rows[select, network] = rows
-        return self._rows[select, network]
 
-
-def _subnets(switches: list[Row]) -> list[NetworkSubnet]:
+def _subnets(switches: Iterable[Mapping[str, Any]]) -> list[NetworkSubnet]:
     subnets = []
     for switch in switches:
-        ids = switch["external_ids"]
-        if OWNER_KEY in ids and marks.SUBNET in ids:
-            cidrs = ids.get(marks.CIDR, "").split()
-            subnets.append(NetworkSubnet(ids[OWNER_KEY], ids[marks.SUBNET], switch["name"], cidrs))
+        subnet = subnet_marks(switch["external_ids"])
+        if subnet and subnet.network:
+            subnets.append(NetworkSubnet(subnet.network, subnet.name, switch["name"], subnet.cidrs))
     return sorted(subnets)

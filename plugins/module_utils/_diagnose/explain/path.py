@@ -8,9 +8,9 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import NamedTuple, Optional
 
-from ..._ovn import marks
 from ..._ovn.graph.ports import Network, Row
 from ..._ovn.graph.routers import localnet
+from ..._ovn.network.row_marks import workload_marks, workload_name
 from ..._ovn.tables.columns import OWNER_KEY
 from .cluster_names import MARK
 from .question import PathQuestion
@@ -79,7 +79,13 @@ class PathPort:
     @property
     def network(self) -> Optional[str]:
         """The network of the module `network` whose workload it is."""
-        return self.external_ids.get(OWNER_KEY) if marks.WORKLOAD in self.external_ids else None
+        return self.external_ids.get(OWNER_KEY) if workload_name(self.external_ids) else None
+
+    @property
+    def subnet(self) -> Optional[str]:
+        """The name of its subnet in that network."""
+        workload = workload_marks(self.external_ids)
+        return workload.subnet if workload else None
 
 
 @dataclass(frozen=True)

@@ -14,7 +14,7 @@ from typing import NamedTuple, Optional
 
 from ..._base.errors import few
 from ..._ovn.fault import Code, Fault
-from ..._ovn.peer_consents import PeerConsent
+from ..._ovn.network.peer_consents import PeerConsent
 from .crossing import NetworkCrossing, find_crossing
 from .internet import contains
 from .network_rules import refusal_of

@@ -12,7 +12,7 @@ from typing import NamedTuple, Optional
 from ..._ovn.fault import Code, Fault
 from .cluster_causes import in_words_of_cluster
 from .internet import is_internet, version_of
-from .network_rules import in_words_of_network
+from .network_rules import in_words_of_filter, in_words_of_network
 from .path import ConnectionPath, PathPort
 from .report import service_name
 from .trace import FlowRule, PacketTrace
@@ -52,6 +52,8 @@ def in_words_of_owner(path: ConnectionPath, trace: PacketTrace, cause: Fault, is
         return _disabled_in_neutron(path, trace, cause)
 
     last = trace.decided_by
+    if cause.code is Code.POLICY and last and last.rule:
+        return in_words_of_filter(last.rule, cause, is_reply) or cause
     if cause.code is not Code.ACL or last is None or last.rule is None or last.rule.parent is None:
         return cause
     if last.rule.parent == _NEUTRON_DROPS:

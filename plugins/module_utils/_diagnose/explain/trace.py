@@ -13,6 +13,7 @@ from typing import NamedTuple, Optional
 from ..._base.addresses import host, ips_of
 from ..._base.errors import Ambiguous, InvalidValue, NotFound
 from ..._ovn.graph.ports import Network, Row
+from ..._ovn.network.names import InternalGroup, internal_group_of
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._verify.reachability.one_packet import OnePacket
 from ..._verify.reachability.outcomes import Outcome, Tools
@@ -53,6 +54,7 @@ class FlowRule:
     """The Northbound row from which ovn-northd has created a logical flow.
 
     :param parent: the name of the switch, router or port group that has the row.
+    :param title: for an ACL or policy that a network has generated, its rule or filter.
     """
 
     table: str
@@ -60,6 +62,12 @@ class FlowRule:
     name: str
     parent: Optional[str]
     columns: Row
+    title: Optional[str] = None
+
+    @property
+    def internal_group(self) -> Optional[InternalGroup]:
+        """The internal port group of a network that has this ACL."""
+        return internal_group_of(self.owner, self.parent) if self.title else None
 
     @property
     def full_name(self) -> str:
@@ -376,7 +384,7 @@ def _step(step: Row) -> TraceStep:
 
 def _rule(row: Row) -> FlowRule:
     parent = row["of"]["name"] if row["of"] else None
-    return FlowRule(row["table"], row["uuid"], row["name"], parent, row["row"])
+    return FlowRule(row["table"], row["uuid"], row["name"], parent, row["row"], row.get("title"))
 
 
 def _delivery(output: Row) -> Delivery:

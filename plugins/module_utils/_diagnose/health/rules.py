@@ -12,7 +12,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..._ovn.match.check import KnownSets, MatchError, check
 from ..._ovn.match.parser import excerpt
 from ..._ovn.match.task import form_of, sets_in
-from ..._ovn.rule_marks import mark_of, rule_in
+from ..._ovn.network.rule_marks import marked_rule
 from ..._ovn.southbound.read import Row, all_rows, native_rows
 from ..._ovn.tables.releases import release
 from .records import UnparsableRule
@@ -84,6 +84,6 @@ def _broken(table: _RuleTable, rows: list[Row], known: KnownSets, version: str) 
 
 def _waits_for_peer(row: Row, known: KnownSets) -> bool:
     """Return whether a rule of the module network lacks a group. The module creates all but those of peers."""
-    if rule_in(mark_of(row)) is None:
+    if marked_rule(row) is None:
         return False
     return any(table == _GROUPS.table and name not in known.groups for table, name in sets_in(row["match"]))

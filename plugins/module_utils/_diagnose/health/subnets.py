@@ -11,8 +11,8 @@ from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn import marks
 from ..._ovn.graph.ports import Row
+from ..._ovn.network.row_marks import subnet_marks
 from ..._ovn.southbound.read import by_uuid, native_rows
-from ..._ovn.tables.columns import OWNER_KEY
 from .records import DisabledLink, SubnetMtu
 
 _SWITCHES = Select("Logical_Switch", (), ("name", "ports", "external_ids"))
@@ -46,7 +46,7 @@ class SiteSubnets:
                 continue
             sizes = [int(text) for port in ports for text in self._given_mtus(port) if text.isdecimal()]
             if sizes:
-                yield SubnetMtu(self._title(switch), max(sizes), marks.SUBNET in switch["external_ids"])
+                yield SubnetMtu(self._title(switch), max(sizes), bool(subnet_marks(switch["external_ids"])))
 
     def _given_mtus(self, port: Row) -> Iterator[str]:
         yield port["external_ids"].get(marks.MTU, "")  # for drivers that use no DHCP
@@ -95,7 +95,7 @@ class SiteSubnets:
 
 
 def _own_title(switch: Row) -> str:
-    ids = switch["external_ids"]
-    if marks.SUBNET in ids and OWNER_KEY in ids:
-        return f"the subnet {ids[marks.SUBNET]} of {ids[OWNER_KEY]}"
+    subnet = subnet_marks(switch["external_ids"])
+    if subnet and subnet.network:
+        return f"the subnet {subnet.name} of {subnet.network}"
     return f"the switch {switch['name']}"

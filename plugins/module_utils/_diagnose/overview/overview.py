@@ -9,7 +9,7 @@ from typing import Any
 
 from ..._base.addresses import parse_entry
 from ..._manage.address_conflicts.model import option, words
-from ..._ovn import marks
+from ..._ovn.network.row_marks import workload_marks
 from .peers import peer_results
 from .read import BindingStates
 from .routers import gateway_results, router_results
@@ -64,6 +64,7 @@ def _workload(scope: OverviewScope, uuid: str, bindings: BindingStates) -> dict[
         state = "disabled"
     elif port["type"] == "remote":
         state = "remote"
+    workload = workload_marks(port["external_ids"])
     return {
         "name": scope.workloads[uuid],
         "port": port["name"],
@@ -71,8 +72,8 @@ def _workload(scope: OverviewScope, uuid: str, bindings: BindingStates) -> dict[
         "subnet": scope.names[switch.uuid],
         "mac": mac,
         "addresses": list(dict.fromkeys(addresses)),
-        "names": port["external_ids"].get(marks.NAMES, "").split(),
-        "routes": port["external_ids"].get(marks.ROUTES, "").split(),
+        "names": workload.names if workload else [],
+        "routes": workload.routes if workload else [],
         "chassis": chassis,
         "state": state,
     }

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..._ovn.peer_consents import PeerConsent
+from ..._ovn.network.peer_consents import PeerConsent
 from .scope import OverviewScope, natural, owner_of
 
 

@@ -14,7 +14,7 @@ from ..._base.ovsdb.client import MANY, Client, Select
 from ..._base.ovsdb.schema import is_uuid
 from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, Switch
 from ..._manage.address_conflicts.rows import BALANCER, COLUMNS, POLICY, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Table
-from ..._ovn.peer_consents import consents_of
+from ..._ovn.network.peer_consents import consents_of
 from ..._ovn.southbound.ports import CHASSIS, DATAPATHS, PARENTS, datapath_of, is_down
 from ..._ovn.southbound.read import Row, all_rows, by_uuid, native_rows, where
 

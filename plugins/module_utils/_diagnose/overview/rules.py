@@ -12,11 +12,16 @@ from typing import Any, NamedTuple, Optional
 
 from ..._manage.address_conflicts.model import Switch
 from ..._manage.address_conflicts.rows import PORT, Row
-from ..._manage.network.model import group_name
-from ..._ovn import marks
+from ..._ovn.match.acl_terms import STOPS
 from ..._ovn.match.check import MatchError, check
 from ..._ovn.match.tree import And, Cmp, Constant, Name, Node, Or
-from ..marked_rules import MarkedRule, is_default_deny, marked_rule
+from ..._ovn.network.generated import is_default_deny
+from ..._ovn.network.names import InternalGroup, RowNames, internal_group_of
+from ..._ovn.network.row_marks import security_group_name
+from ..._ovn.network.rule_marks import marked_rule
+from ..._ovn.network.rule_records import RuleRecord
+from ..._ovn.network.rule_text import end_texts, packets_text, rule_text, service_text
+from ..._ovn.network.titles import vocabularies
 from .scope import WORKLOADS, OverviewScope, natural, owner_of, title, unique
 from .traffic import UnreadableMatch, traffic
 
@@ -24,8 +29,8 @@ Place = tuple[str, str]  # the uuid of a port, and a direction
 
 DIRECTIONS = ("ingress", "egress")
 
+_NEUTRON_GROUP = "neutron:security_group_id"
 _OF_HEALTH_CHECKS = "eth.src == $svc_monitor_mac && "  # each uplink has such a rule, which concerns no workload
-_MARKS = (marks.SECURITY_GROUP, "neutron:security_group_id")
 
 
 class _Side(NamedTuple):
@@ -66,48 +71,37 @@ def _order(rule: Row) -> tuple[Any, ...]:
 
 
 def _is_security_group(group: Row) -> bool:
-    return any(key in group["external_ids"] for key in _MARKS)
+    return security_group_name(group["external_ids"]) is not None or _NEUTRON_GROUP in group["external_ids"]
 
 
-def _is_of_network(group: Row, purpose: str) -> bool:
-    """Whether a port group is one that the module `network` adds by itself."""
-    owner = owner_of(group)
-    return owner is not None and group["name"] == group_name(owner, purpose)
+def _group_title(group: Row) -> str:
+    return security_group_name(group["external_ids"]) or title(group, [_NEUTRON_GROUP])
 
 
-def _written_result(rule: MarkedRule, acls: list[Row]) -> dict[str, Any]:
+def _written_result(rule: RuleRecord, acls: list[Row]) -> dict[str, Any]:
     return {
         "direction": rule.direction,
         "action": rule.action,
-        "service": rule.service,
-        "peers": list(rule.ends),
-        "except": list(rule.excepted),
-        "text": rule.packets,
-        "log": any(acl["log"] for acl in acls),
+        "service": service_text(rule),
+        "peers": end_texts(rule.ends),
+        "except": end_texts(rule.excepted),
+        "text": packets_text(rule, {}),
+        "log": any(acl["log"] for acl in acls if rule.is_refusal or acl["action"] not in STOPS),
         "stateless": any(acl["action"] == "allow-stateless" for acl in acls),
     }
 
 
 def _written_rules(acls: list[Row]) -> list[dict[str, Any]]:
     """Return each rule once whose ACLs do not show it. In each direction, the refusals come first, since they win."""
-    by_rule: dict[MarkedRule, list[Row]] = {}
+    by_rule: dict[RuleRecord, list[Row]] = {}
     for acl in acls:
         rule = marked_rule(acl)
         if rule:
             by_rule.setdefault(rule, []).append(acl)
-    rules = sorted(by_rule, key=lambda rule: (DIRECTIONS.index(rule.direction), not rule.is_refusal, rule))
+    rules = sorted(
+        by_rule, key=lambda rule: (DIRECTIONS.index(rule.direction), not rule.is_refusal, rule_text(rule, {}))
+    )
     return [_written_result(rule, by_rule[rule]) for rule in rules]
-
-
-def _origin(acl: Row, group: Row) -> Optional[str]:
-    """Return the key of the module `network` that an ACL of a port group stands for, if its match does not tell it."""
-    if marked_rule(acl):
-        return "rule"
-    if _is_of_network(group, "senders") and acl["priority"] == 0:  # tracks connections for the other ACLs
-        return "rule"
-    if _is_of_network(group, "sg") and is_default_deny(acl, group["name"]):
-        return "unmatched"
-    return None
 
 
 class SwitchRules:
@@ -121,6 +115,7 @@ class SwitchRules:
         tables = scope.site.tables
         self._acls = tables["ACL"]
         self._groups = {row["name"]: row for row in tables["Port_Group"].values()}
+        self._networks = vocabularies(tables["Logical_Switch"].values(), self._groups.values())
         self._sets = {row["name"] for row in tables["Address_Set"].values()}
         self._uuids = {row["name"]: uuid for uuid, row in tables[PORT].items()}
         self._trees: dict[str, Optional[Node]] = {}
@@ -130,7 +125,7 @@ class SwitchRules:
         self._present = [row for row in self._groups.values() if not scope.switch_of.keys().isdisjoint(row["ports"])]
         shown = [row for row in self._groups.values() if scope.network and owner_of(row) == scope.network]
         shown += filter(self._concerns_network, self._present)
-        self._names = unique((row, title(row, _MARKS)) for row in shown)
+        self._names = unique((row, _group_title(row)) for row in shown)
         self._shown = [tables["Port_Group"][uuid] for uuid in self._names]
 
     def _concerns_network(self, group: Row) -> bool:
@@ -174,15 +169,40 @@ class SwitchRules:
         acls = [self._acls[uuid] for uuid in row["acls"]]
         rules = [self._rule(acl, group) for acl in acls]
         for acl, rule in zip(acls, rules):
-            rule["origin"] = _origin(acl, row) if group else None
+            rule["origin"] = self._origin(acl, row) if group else None
+            rule["text"] = self._text(acl, row) if group else None
+        internal = self._internal_group(row) if group else None
         workloads = [self._scope.workloads[uuid] for uuid in row["ports"] if uuid in self._scope.workloads]
         return {
             "name": name,
             "kind": kind,
+            "purpose": internal.title(owner_of(row) or "") if internal else None,
             "workloads": sorted(workloads, key=natural),
             "rules": sorted(rules, key=_order),
             "written_rules": _written_rules(acls) if kind == "security_group" else [],
         }
+
+    def _internal_group(self, group: Row) -> Optional[InternalGroup]:
+        owner = owner_of(group)
+        return internal_group_of(owner, group["name"]) if owner in self._networks else None
+
+    def _origin(self, acl: Row, group: Row) -> Optional[str]:
+        """Return the part of a network definition that an ACL stands for, if its match does not show that."""
+        internal = self._internal_group(group)
+        only_tracks_connections = internal is InternalGroup.SENDERS and acl["priority"] == 0
+        if marked_rule(acl) or only_tracks_connections:
+            return "rule"
+        if internal and is_default_deny(RowNames(owner_of(group) or ""), acl):
+            return "unmatched"
+        return None
+
+    def _text(self, acl: Row, group: Row) -> Optional[str]:
+        """Return the packets of the rule from which a network has made an ACL."""
+        network = self._networks.get(owner_of(group) or "")
+        if network is None:
+            return None
+        rule = network.rule_of(acl, group["name"])
+        return packets_text(rule, network.subnets) if rule else None
 
     def _rule(self, acl: Row, group: Optional[str]) -> dict[str, Any]:
         """Return an ACL of a port group, or of a switch if `group` is `None`."""
@@ -240,7 +260,7 @@ class SwitchRules:
         security_groups: dict[str, list[str]] = {}
         port_groups: dict[str, list[str]] = {}
         for row in self._shown:
-            if _is_of_network(row, "senders"):  # has the ingress rules of other workloads
+            if self._internal_group(row):
                 continue
             by_port = security_groups if _is_security_group(row) else port_groups
             for uuid in row["ports"]:
@@ -281,7 +301,7 @@ class SwitchRules:
         scope = self._scope
         holders = [(switch.row, {switch}) for switch in scope.switches]
         for group in self._present:
-            if _is_of_network(group, "names"):
+            if self._internal_group(group) is InternalGroup.NAME_LOOKUPS:
                 continue
             holders.append((group, {scope.switch_of[uuid] for uuid in group["ports"] if uuid in scope.switch_of}))
         for holder, switches in holders:

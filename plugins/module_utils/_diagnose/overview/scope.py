@@ -15,7 +15,7 @@ from ..._base.addresses import number_of
 from ..._base.errors import NotFound, few
 from ..._manage.address_conflicts.model import RouterAddresses, Switch, numbers
 from ..._manage.address_conflicts.rows import Row
-from ..._ovn import marks
+from ..._ovn.network.row_marks import subnet_marks, workload_name
 from ..._ovn.tables.columns import OWNER_KEY
 from .read import Datapath, NorthboundRows
 
@@ -39,7 +39,8 @@ def title(row: Row, keys: Iterable[str]) -> str:
 
 def _datapath_title(datapath: Datapath) -> str:
     if isinstance(datapath, Switch):
-        return title(datapath.row, (marks.SUBNET, "neutron:network_name"))
+        subnet = subnet_marks(datapath.row["external_ids"])
+        return subnet.name if subnet else title(datapath.row, ("neutron:network_name",))
     return title(datapath.row, ("neutron:router_name",))
 
 
@@ -150,7 +151,7 @@ class OverviewScope:
         for uuid, port in switch.ports.items():
             if port["type"] not in WORKLOADS or not self._includes(port, switch):
                 continue
-            name = title(port, (marks.WORKLOAD, "neutron:port_name"))
+            name = workload_name(port["external_ids"]) or title(port, ("neutron:port_name",))
             if name == port["name"] and _UUID.search(name):
                 if hosts is None:
                     hosts = self._hosts(switch)

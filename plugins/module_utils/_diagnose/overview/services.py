@@ -11,9 +11,9 @@ from typing import Any, Optional
 from ..._base.addresses import number_of, split_endpoint
 from ..._manage.address_conflicts.model import RouterAddresses, Switch, balancers_of, numbers
 from ..._manage.address_conflicts.rows import BALANCER, Row
-from ..._ovn import marks
 from ..._ovn.graph.walk import walk
-from ..._ovn.peer_consents import consent_of
+from ..._ovn.network.peer_consents import consent_of
+from ..._ovn.network.row_marks import balancer_marks
 from .read import Datapath
 from .scope import OverviewScope, natural, owner_of, title
 
@@ -93,13 +93,15 @@ class TranslatedAddresses:
             workload = self._scope.workloads.get(self._port(address, places) or "")
             backends.append({"address": backend, "workload": workload})
         ids = row["external_ids"]
+        marked = balancer_marks(ids)
+        is_forward = marked.is_forward if marked else ids.get("neutron:device_owner") == "port_forwarding_plugin"
         _address, port = split_endpoint(vip)
         return {
-            "name": title(row, [marks.LOAD_BALANCER]),
+            "name": marked.name if marked and not is_forward else title(row, ()),
             "load_balancer": row["name"],
             "owner": owner_of(row),
-            "forward": marks.WORKLOAD in ids or ids.get("neutron:device_owner") == "port_forwarding_plugin",
-            "names": ids.get(marks.NAMES, "").split(),
+            "forward": is_forward,
+            "names": marked.names if marked else [],
             "vip": vip,
             "protocol": (row["protocol"] or "tcp") if port else None,
             "backends": backends,

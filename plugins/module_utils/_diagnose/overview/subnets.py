@@ -11,7 +11,8 @@ from typing import Any, Optional
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, text_of
 from ..._manage.address_conflicts.model import Switch, balancers_of, numbers, option, permitted, subnets, vips, words
 from ..._manage.address_conflicts.rows import BALANCER, DHCP, DHCP_COLUMNS, FORWARDING, Row
-from ..._ovn import marks
+from ..._ovn.network.names import RowNames
+from ..._ovn.network.row_marks import balancer_marks, subnet_marks, uplink_marks, workload_marks
 from ..._ovn.tables.named import NAME_KEY
 from .read import NorthboundRows
 from .scope import OverviewScope, owner_of
@@ -65,17 +66,10 @@ def _has_other_hosts(switch: Switch) -> bool:
 
 def _has_dhcp(switch: Switch, dhcp_rows: set[Optional[str]]) -> Optional[bool]:
     """Whether the subnet of a network has DHCP, also without a workload; `None` for another switch."""
-    if marks.SUBNET not in switch.row["external_ids"]:
+    subnet = subnet_marks(switch.row["external_ids"])
+    if subnet is None:
         return None
-    return any(f"{switch.name}-ipv{version}" in dhcp_rows for version in (4, 6))
-
-
-def _marked(row: Row, *keys: str) -> list[str]:
-    """Return the words in some keys of `external_ids`."""
-    texts = []
-    for key in keys:
-        texts += row["external_ids"].get(key, "").split()
-    return texts
+    return any(RowNames(subnet.network).dhcp_options(subnet.name, version) in dhcp_rows for version in (4, 6))
 
 
 def _dhcp(site: NorthboundRows, switch: Switch) -> Iterable[Row]:
@@ -91,14 +85,15 @@ def _dhcp(site: NorthboundRows, switch: Switch) -> Iterable[Row]:
 def _cidrs(site: NorthboundRows, switch: Switch) -> list[SubnetRange]:
     """Return the subnets that any row of a switch names."""
     prefix = switch.config.get("ipv6_prefix", "").partition("/")[0]
+    marked = subnet_marks(switch.row["external_ids"])
     texts = [
-        *_marked(switch.row, marks.CIDR),
+        *(marked.cidrs if marked else ()),
         switch.config.get("subnet", ""),
         f"{prefix}/64",
         *(row["cidr"] for row in _dhcp(site, switch)),
     ]
     for port in switch.ports.values():
-        texts += _marked(port, "neutron:cidrs")
+        texts += port["external_ids"].get("neutron:cidrs", "").split()
         for entry in port["addresses"]:
             if "/" in entry:
                 texts += entry.split()
@@ -126,7 +121,8 @@ class _Balancers:
             rows = self._rows.get(BALANCER, balancers_of(self._rows, holder))
             texts = set()
             for row in rows.values():
-                texts.update(_marked(row, marks.ADDRESSES))
+                if balancer := balancer_marks(row["external_ids"]):
+                    texts.update(balancer.addresses)
                 for mapping in row["ip_port_mappings"].values():
                     _port, _colon, source = mapping.partition(":")
                     texts.add(source.strip("[]"))
@@ -152,19 +148,23 @@ def _used(site: NorthboundRows, switch: Switch, balancers: _Balancers) -> Iterat
 def _single_addresses(site: NorthboundRows, switch: Switch) -> list[int]:
     """Return the addresses that a switch, its ports, its DHCP options and its routers name."""
     addresses = list(switch.holders)
-    texts = _marked(switch.row, marks.ADDRESSES)
+    subnet = subnet_marks(switch.row["external_ids"])
+    texts = subnet.health_check_sources if subnet else []
     texts += [row["vip"] for row in site.rows.get(FORWARDING, switch.row["forwarding_groups"]).values()]
     for row in _dhcp(site, switch):
         texts += words(row["options"].get("router", ""))
         texts += words(row["options"].get("server_id", ""))
     for port in switch.ports.values():
-        texts += _marked(port, "neutron:cidrs", marks.GATEWAYS)
+        texts += port["external_ids"].get("neutron:cidrs", "").split()
+        if workload := workload_marks(port["external_ids"]):
+            texts += workload.gateways
         texts += words(option(port, "virtual-ip"))
         if port["port_security"] != port["addresses"]:
             for entry in port["port_security"]:
                 addresses += [allowed.first for allowed in permitted(entry) if allowed.first == allowed.last]
     for router in site.routers_at(switch):
-        texts += _marked(router.row, marks.ADDRESSES)
+        if uplink := uplink_marks(router.row["external_ids"]):
+            texts += uplink.addresses
         addresses += [use.address for use in (*router.external_ips, *router.next_hops)]
     return [*addresses, *numbers(set(texts))]
 

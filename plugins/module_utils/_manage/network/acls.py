@@ -7,16 +7,17 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from ..._ovn import marks
-from ..._ovn.rule_marks import WrittenRule
+from ..._base.address_ranges import EVERYTHING, AddressRanges
+from ..._base.addresses import version_of_text
+from ..._ovn.network.rule_marks import rule_mark
 from ..security_groups.text import ALLOW, Row, any_of, one_of
-from .address_ranges import EVERYTHING, AddressRanges
-from .model import Rule, version_of_text
+from .model import DesiredNetwork, Rule
 
 ABOVE_RULES = ALLOW + 1
 REFUSAL = 1010
 ABOVE_REFUSALS = REFUSAL + 1
 MONITOR = "$svc_monitor_mac"  # the MAC address of health checks
+_LONGEST_NAME = 63  # of an ACL
 
 
 def acl(direction: str, priority: int, action: str, *terms: str) -> Row:
@@ -41,7 +42,11 @@ def among(end: str, addresses: Iterable[str]) -> str:
 
 
 def terms_for(end: str, addresses: AddressRanges) -> list[str]:
-    """Return the alternatives of a match for some addresses: one for each IP version that they have."""
+    """Return the alternatives of a match for some addresses: one for each IP version that they have.
+
+    Give each long list its own ACL. If a match joins both versions, OVN cannot build a conjunctive flow for it, and
+    multiplies the addresses by the ports instead.
+    """
     terms = []
     for version, everything in EVERYTHING.items():
         texts = addresses.of_version(version).texts()
@@ -54,7 +59,7 @@ def terms_for(end: str, addresses: AddressRanges) -> list[str]:
 
 def of_rule(row: Row, rule: Rule) -> Row:
     """Return an ACL with the rule from which it was made, and with this rule's comment."""
-    ids = {marks.RULE: WrittenRule(rule.group, rule.written).mark()}
+    ids = rule_mark(rule.group, rule.written)
     if "comment" in rule.options:
         ids["comment"] = str(rule.options["comment"])
     return {**row, "external_ids": ids}
@@ -63,6 +68,14 @@ def of_rule(row: Row, rule: Rule) -> Row:
 def logged_as(row: Row, rule: Rule) -> Row:
     """Return an ACL with the name and the log settings of a rule."""
     return {**row, **{key: rule.options[key] for key in ("name", "log", "severity", "meter") if key in rule.options}}
+
+
+def unmatched_columns(network: DesiredNetwork) -> Row:
+    """Return the action and the log settings for packets that no rule allows."""
+    columns: Row = {"action": network.unmatched.action}
+    if network.unmatched.log:
+        columns.update(log=True, name=f"{network.name}-unmatched"[-_LONGEST_NAME:])
+    return columns
 
 
 def add_acl(port_group: Row, row: Row) -> None:

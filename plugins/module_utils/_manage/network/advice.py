@@ -7,20 +7,24 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
+from ..._base.address_ranges import PRIVATE
 from ..._base.addresses import text_of
 from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn.network.rows import PORTS
+from ..._ovn.network.stored import StoredNetwork
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.tables.known_bugs import NO_ANSWER_WITH_EDNS
 from ..._ovn.tables.releases import northd_version, older, parse_version
-from .address_ranges import PRIVATE
 from .chassis import ChassisNetworks
-from .choices import Choices
-from .compile import SiteFacts
+from .choices import Choices, Holdings
+from .compile import SiteFacts, mtu_of
 from .destinations import inside_subnets
+from .dns import reply_sizes
 from .model import DesiredNetwork, Segment
-from .own import Own
 from .raw import raw_routes
+
+_UDP_HEADERS = {4: 28, 6: 48}  # bytes, with the IP header
 
 
 def chassis_warnings(network: DesiredNetwork, site: SiteFacts, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
@@ -67,16 +71,19 @@ def _no_failover(gateways: list[str], chassis: Sequence[ChassisNetworks]) -> Ite
         )
 
 
-def renumbering_warnings(network: DesiredNetwork, own: Own, choices: Choices) -> Iterator[str]:
+def renumbering_warnings(
+    network: DesiredNetwork, stored: StoredNetwork, holdings: Holdings, choices: Choices
+) -> Iterator[str]:
     """Warn about running workloads that lose an address.
 
     OVN does not refuse the renewal of the old lease, but ignores it.
     """
+    running = {port.name for port in stored.rows.own(PORTS) if port.values["up"]}
     renumbered = []
     for name, workload in network.workloads.items():
-        if workload.port not in own.running or workload.port not in own.holdings.ports:
+        if workload.port not in running or workload.port not in holdings.ports:
             continue
-        held = own.holdings.held["workloads", own.holdings.ports[workload.port]]
+        held = holdings.held["workloads", holdings.ports[workload.port]]
         if not set(map(text_of, held.addresses)) <= set(choices.addresses["workloads", name]):
             renumbered.append(name)
     if renumbered:
@@ -94,6 +101,20 @@ def dns_name_warnings(network: DesiredNetwork) -> Iterator[str]:
     for balancer in network.balancers:
         if not balancer.is_forward and balancer.name.lower() in workloads:
             yield f"{balancer.key}: gets no DNS name, because a workload has this name; rename one of them"
+
+
+def large_reply_warnings(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> Iterator[str]:
+    """Warn about names with so many addresses that a DNS reply does not fit into one packet."""
+    if not network.subnets:
+        return
+    room = min(mtu_of(subnet, site) - _UDP_HEADERS[max(subnet.cidrs)] for subnet in network.subnets.values())
+    sizes = {name: size for name, size in reply_sizes(network, choices).items() if size > room}
+    if sizes:
+        yield (
+            f"workloads: guests cannot resolve {few(sorted(sizes))}, because the DNS reply has up to "
+            f"{max(sizes.values()):,} bytes and the MTU leaves {room:,}; give the name to fewer workloads, "
+            "or to a load balancer"
+        )
 
 
 def open_route_warnings(network: DesiredNetwork, existing: Collection[str]) -> Iterator[str]:

@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ..._base.address_ranges import AddressRanges
 from ..security_groups.security_groups import acl_of, traffic_of
 from ..security_groups.text import Row, any_of
 from ..security_groups.tracking import Traffic
 from .acls import of_rule, terms_for
-from .address_ranges import AddressRanges
 from .destinations import behind_peer
 from .model import DesiredNetwork, PeerGroup, Rule
 from .rule_addresses import RuleAddresses
@@ -19,7 +19,7 @@ from .rule_addresses import RuleAddresses
 
 def allowing_acls(network: DesiredNetwork, rule: Rule, addresses: RuleAddresses) -> Iterator[Row]:
     """Return the ACLs of a rule."""
-    port_groups = {group: network.security_group(group) for group in network.rules}
+    port_groups = {group: network.names.security_group(group) for group in network.rules}
     port_group = port_groups[rule.group]
     if rule.remote and rule.remote.plain and not rule.excepted:  # groups and address sets stay sets
         yield of_rule(acl_of(rule.plain_part(), port_group, port_groups), rule)
@@ -34,8 +34,7 @@ def _terms(network: DesiredNetwork, rule: Rule, addresses: RuleAddresses) -> Ite
     Each group of a peer has its own, since OVN ignores an ACL while one of its address sets is missing.
     """
     end = "src" if rule.is_ingress else "dst"
-    if alternatives := terms_for(end, _calculated(rule, addresses)):
-        yield any_of(alternatives)
+    yield from terms_for(end, _calculated(rule, addresses))
     for group in rule.peer_groups:
         of_peer = behind_peer(network, network.peers[group.peer]) & addresses.possible_for(rule)
         if of_peer:

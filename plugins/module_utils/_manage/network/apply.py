@@ -8,13 +8,17 @@ Each attempt reads what the network has, chooses what it lacks, and compiles a d
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import OvsdbError
 from ..._base.ovsdb.client import Client
 from ..._ovn.match.task import Matches
+from ..._ovn.network.read import read_stored_network
+from ..._ovn.network.rows import PORTS
+from ..._ovn.network.stored import StoredNetwork
+from ..._ovn.routes import RouterRows
 from ..._ovn.tables.releases import parse_version, release
 from ..topology.advice import document_advice, match_warnings
 from ..topology.apply import DocumentSource, TopologyOutcome, apply_source
@@ -23,22 +27,29 @@ from ..topology.elsewhere import ColumnKey, places
 from ..topology.journal import Journal
 from ..topology.options import Ownership, ownership_of
 from ..topology.record import Record
-from .advice import chassis_warnings, dns_name_warnings, open_route_warnings, renumbering_warnings, resolver_warnings
+from .advice import (
+    chassis_warnings,
+    dns_name_warnings,
+    large_reply_warnings,
+    open_route_warnings,
+    renumbering_warnings,
+    resolver_warnings,
+)
 from .chassis import ChassisNetworks, gateways_for, tunnel_mtu
-from .choices import choose, choose_gateways
+from .choices import Holdings, choose, choose_gateways
+from .compilation import Compilation
 from .compile import Physical, SiteFacts, compile_network
-from .exposure import read_exposure
+from .generated_names import new_names, repairs
 from .guard import prune_limit
-from .losses import Loss, NetworkComparison, loss_warning
+from .holdings import holdings_of
+from .listener_advice import listener_warnings
 from .model import DesiredNetwork
 from .neighbors import routed_twice, shared_segments
 from .others import Others
-from .own import PORTS, Own, new_names, read_own, repairs
-from .peer_advice import peer_warnings
-from .peering import Peering, read_peering
+from .peer_snat import new_public_addresses, public_addresses
+from .peering import Peering, changed_sets_of_peers, read_peering
 from .raw import SourcedDocument
 from .results import network_results
-from .routes import RouterRows
 from .rule_advice import rule_warnings
 from .wording import NetworkWording
 
@@ -62,12 +73,15 @@ class Guards(NamedTuple):
 
 
 class Applied(NamedTuple):
-    """A network after the task, with the results for its user."""
+    """A network after the task, with the results for its user.
+
+    :param losses: the warning about what it has lost; empty if there is nothing.
+    """
 
     outcome: TopologyOutcome
     results: dict[str, Any]
     warnings: list[str]
-    losses: dict[Loss, list[str]]
+    losses: str
 
 
 def apply_network(
@@ -88,15 +102,16 @@ def apply_network(
     try:
         outcome = apply_source(client, attempt.source, record=record, **options)
     except OvsdbError as e:
-        if record.is_written and attempt.losses:
-            e.warnings.append(loss_warning(network.name, attempt.losses))
+        if record.is_written and (losses := attempt.losses()):
+            e.warnings.append(losses)
         raise
     expected = options.get("expected")
     warnings = list(expected.warnings) if expected else []
     warnings += [*attempt.warnings, *outcome.warnings, *document_advice(attempt.nodes, client.schema)]
-    if network.workloads and any(change.entity.table == "DNS" for change in outcome.changes):
-        warnings += resolver_warnings(client)
-    return Applied(outcome, attempt.results, warnings, attempt.losses)
+    if outcome.changes:
+        warnings += attempt.warnings_about_changes({change.entity.table for change in outcome.changes})
+    losses = attempt.losses() if outcome.changes else ""
+    return Applied(outcome, attempt.results, warnings, losses)
 
 
 def _groups_of_peers(network: DesiredNetwork) -> set[tuple[str, str]]:
@@ -111,7 +126,7 @@ def _groups_of_peers(network: DesiredNetwork) -> set[tuple[str, str]]:
 class _Attempt:
     """Makes the document again for each attempt to write it, since another run can have taken an address.
 
-    It keeps what the last one has found.
+    It keeps the findings of the last attempt, and imports the checks that few tasks need when it runs them.
     """
 
     client: Client
@@ -121,75 +136,117 @@ class _Attempt:
     nodes: list[Node] = field(default_factory=list)
     results: dict[str, Any] = field(default_factory=dict)
     warnings: list[str] = field(default_factory=list)
-    losses: dict[Loss, list[str]] = field(default_factory=dict)
+    compiled: Compilation = field(init=False)
 
     def source(self) -> DocumentSource:
         """Read the database, and return the document."""
         client = self.client
         network = self.network
         journal = Journal(client)
-        own = read_own(client, network.name)
-        limit = prune_limit(network, own, self.guards.limit, self.guards.is_absent)
-        others = Others(client, network, own)
+        stored = read_stored_network(client, network.name)
+        holdings = holdings_of(stored)
+        limit = prune_limit(network, stored, holdings, self.guards.limit, self.guards.is_absent)
+        others = Others(client, network, stored)
         physical = others.physical(network.uplink.segment) if network.uplink and network.uplink.segment else None
-        is_same_uplink = physical is None or own.holdings.switch in (None, physical.switch)
-        choices = choose(network, own.holdings, others.taken, is_same_uplink)
-        peering = read_peering(client, network, own)
-        site = self._site_facts(physical, own, others, peering)
+        is_same_uplink = physical is None or holdings.switch in (None, physical.switch)
+        choices = choose(network, holdings, others.taken, is_same_uplink, others.used_in_network)
+        peering = read_peering(client, network, stored)
+        site = self._site_facts(physical, holdings, others, peering)
 
         rows = compile_network(network, choices, site)
         matches = Matches()
-        problems = Problems(matches, NetworkWording(network, rows))
+        problems = Problems(matches, NetworkWording(network, rows), rows.is_canonical)
         self.nodes = nodes(rows.document, problems)
         problems.raise_if_any()
+        public = new_public_addresses(network, choices, rows)
+        sets_of_peers = changed_sets_of_peers(network, peering, public_addresses(stored), public)
+        self.nodes += nodes({"address_sets": sets_of_peers}, problems)
 
-        exposure = read_exposure(client, network.name)
-        keeps_chassis = not places(self.guards.elsewhere).isdisjoint(_CHASSIS_OF_PORTS)
-        self.losses = NetworkComparison(own, exposure, network, choices, site, rows, keeps_chassis).losses()
-        self.warnings = list(network.warnings)
-        if self.chassis is not None:
-            self.warnings += chassis_warnings(network, site, self.chassis)
-        self.warnings += [
-            *renumbering_warnings(network, own, choices),
-            *dns_name_warnings(network),
-            *rule_warnings(network, choices),
-            *peer_warnings(network, peering.links, site.release, self.guards.expected_peers),
-            *open_route_warnings(network, exposure.routes),
-            *shared_segments(network, exposure, others),
-            *routed_twice(client, network, physical, own, exposure),
-            *match_warnings(client, self.nodes, matches, _groups_of_peers(network)),
-        ]
+        self.compiled = Compilation(stored, holdings, network, choices, site, rows)
+        self.warnings = list(self._warnings(others))
+        self.warnings += match_warnings(client, self.nodes, matches, _groups_of_peers(network))
         has_userspace = any(chassis.is_userspace for chassis in self.chassis or ())
         self.results = network_results(network, choices, site, rows.document, has_userspace)
-        ownership = self._ownership(rows, own, limit, problems)
-        ownership = replace(ownership, joint_references=peering.references, open_switches=peering.switches)
-        return DocumentSource(self.nodes, ownership, [*others.guards, *peering.guards], journal)
+        ownership = self._ownership(rows, stored, limit, problems)
+        ownership = replace(
+            ownership,
+            joint_references=peering.references,
+            open_switches=peering.switches,
+            open_sets=frozenset(row["name"] for row in sets_of_peers),
+        )
+        known = {PORTS: {port.uuid: port.values for port in stored.rows.own(PORTS)}}
+        return DocumentSource(self.nodes, ownership, [*others.guards, *peering.guards], journal, known)
 
-    def _site_facts(self, physical: Optional[Physical], own: Own, others: Others, peering: Peering) -> SiteFacts:
+    def _warnings(self, others: Others) -> Iterator[str]:
+        network = self.network
+        stored = self.compiled.stored
+        choices = self.compiled.choices
+        site = self.compiled.site
+        yield from network.warnings
+        if self.chassis is not None:
+            yield from chassis_warnings(network, site, self.chassis)
+        yield from renumbering_warnings(network, stored, self.compiled.holdings, choices)
+        yield from dns_name_warnings(network)
+        yield from large_reply_warnings(network, choices, site)
+        yield from rule_warnings(network, choices)
+        yield from listener_warnings(network, choices, site.links)
+        if network.peers:
+            from .peer_advice import peer_warnings
+            from .peer_reach import PeerReach
+
+            yield from peer_warnings(network, site.links, site.release, self.guards.expected_peers)
+            yield from PeerReach(self.compiled).mistakes()
+        yield from open_route_warnings(network, stored.route_prefixes)
+        yield from shared_segments(network, stored, others)
+        yield from routed_twice(self.client, network, site.physical, stored)
+
+    def warnings_about_changes(self, tables: set[str]) -> Iterator[str]:
+        """Return the warnings that a task only gives if it changes rows in certain tables."""
+        from .alias_advice import alias_warnings
+        from .peer_reach import PeerReach
+
+        yield from alias_warnings(self.network, self.compiled.choices, self.compiled.stored)
+        if "DNS" in tables and self.network.workloads:
+            yield from resolver_warnings(self.client)
+        if tables & {"ACL", "NAT", "Logical_Router_Port"}:
+            yield from PeerReach(self.compiled).restrictions()
+
+    def losses(self) -> str:
+        """Return the warning about what the network loses."""
+        from .losses import NetworkComparison, loss_warning
+
+        keeps_chassis = not places(self.guards.elsewhere).isdisjoint(_CHASSIS_OF_PORTS)
+        return loss_warning(self.network.name, NetworkComparison(self.compiled, keeps_chassis).losses())
+
+    def _site_facts(
+        self, physical: Optional[Physical], holdings: Holdings, others: Others, peering: Peering
+    ) -> SiteFacts:
         schema = self.client.schema
         foreign = others.in_router() if self.network.uplink else RouterRows()
         return SiteFacts(
             physical=physical,
-            gateways=self._gateways(physical, own, others),
+            gateways=self._gateways(physical, holdings, others),
             mtu=tunnel_mtu(self.chassis or ()),
             release=parse_version(release(schema.name, schema.version)),
             foreign=foreign,
             links=peering.links,
         )
 
-    def _gateways(self, physical: Optional[Physical], own: Own, others: Others) -> list[str]:
+    def _gateways(self, physical: Optional[Physical], holdings: Holdings, others: Others) -> list[str]:
         if not physical or not self.network.uplink:
             return []
         if self.network.uplink.chassis:
             return self.network.uplink.chassis
-        held = own.holdings.chassis
+        held = holdings.chassis
         if self.chassis is None:
             candidates = held or list(INVENTED)
         else:
             candidates = gateways_for(physical.segment.network, self.chassis)
         return choose_gateways(self.network.name, held, candidates, others.drained())
 
-    def _ownership(self, rows: SourcedDocument, own: Own, limit: Optional[str], problems: Problems) -> Ownership:
+    def _ownership(
+        self, rows: SourcedDocument, stored: StoredNetwork, limit: Optional[str], problems: Problems
+    ) -> Ownership:
         options_of_topology = {
             "owner": self.network.name,
             "exact": True,
@@ -199,4 +256,4 @@ class _Attempt:
             "prune_limit": limit,
         }
         ownership = ownership_of(options_of_topology, rows.document, problems, derived=True)
-        return replace(ownership, new_names=new_names(rows, own), repairs=repairs(rows))
+        return replace(ownership, new_names=new_names(rows, stored), repairs=repairs(rows))

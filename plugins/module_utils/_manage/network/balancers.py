@@ -8,13 +8,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from ipaddress import IPv6Address
 
+from ..._base.addresses import version_of_text
 from ..._base.errors import InvalidValue
 from ..._ovn import marks
 from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import is_safe
 from ..security_groups.text import Row
 from .choices import Choices
-from .model import Balancer, DesiredNetwork, Subnet, Workload, version_of_text
+from .model import Balancer, DesiredNetwork, Subnet, Workload
 from .raw import SourcedDocument
 
 # A backend's first status must come after its port is up, when ovn-northd permits the chassis to write it. With RBAC,
@@ -25,7 +26,7 @@ _CHECK_SOURCES = IPv6Address("fe80::4843:0:0")  # link-local, and unlike the add
 
 def add_balancers(rows: SourcedDocument, network: DesiredNetwork, choices: Choices, release: Version) -> None:
     """Add the load balancers: to the router for clients outside, and to the switches for workloads."""
-    behind_router = [network.row(name) for name, subnet in network.subnets.items() if subnet.at_router]
+    behind_router = [network.names.switch(name) for name, subnet in network.subnets.items() if subnet.at_router]
     listeners: dict[tuple[str, str], str] = {}
     for balancer in network.balancers:
         row = _row(network, balancer, choices, release)
@@ -35,7 +36,7 @@ def add_balancers(rows: SourcedDocument, network: DesiredNetwork, choices: Choic
                 problem = f"{other} also uses {vip} for {balancer.protocol}"
                 raise InvalidValue(problem, option=balancer.key, remedy="use another port", object=vip)
         if isinstance(balancer.link, Subnet) and balancer.link.isolated:
-            name = network.row(balancer.link.name)  # of its switch, and of its own router
+            name = network.names.switch(balancer.link.name)  # of its switch, and of its own router
             row.update(routers=[name], switches=[name])
         else:
             row.update(routers=[network.name], switches=behind_router)
@@ -56,7 +57,7 @@ def _row(network: DesiredNetwork, balancer: Balancer, choices: Choices, release:
                 mappings[backend] = f"{workload.port}:{_source(workload, choices, version)}"
             health_checks += [{"vip": vip, "options": {**_CHECK_OPTIONS}} for vip in listeners]
     row: Row = {
-        "name": network.row(balancer.name),
+        "name": network.names.balancer(balancer.name),
         "protocol": balancer.protocol,
         "vips": vips,
         "external_ids": _marks(balancer, addresses),

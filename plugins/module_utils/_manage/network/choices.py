@@ -7,16 +7,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from functools import partial
+from functools import cache, partial
 from typing import Any, NamedTuple, Optional, Union
 
-from ..._base.addresses import parse_numbers, text_of
+from ..._base.addresses import parse_numbers, text_of, version_of_text
 from ..._base.errors import InvalidValue
-from .model import Balancer, DesiredNetwork, Link, Segment, Subnet, version_of_text
+from .model import Balancer, DesiredNetwork, Link, Segment, Subnet
 from .pool import AddressPool, Need, digest
 from .raw import raw_addresses
 
-Key = tuple[str, str]  # one of `SAVED`, and the name of the entry
+Key = tuple[str, str]  # one of `SavedKeys`, and the name of the entry
 AddressSpace = Union[Segment, str]  # a physical network, or the name of a subnet
 UPLINK: Key = ("uplink", "")
 MOST_GATEWAYS = 5  # each chassis with workloads monitors all of them by BFD
@@ -81,20 +81,23 @@ def choose(
     holdings: Holdings,
     read_taken: Callable[[AddressSpace], Mapping[int, str]],
     is_same_uplink: bool = True,
+    read_avoided: Callable[[], set[int]] = set,
 ) -> Choices:
     """Return the addresses of a network.
 
     :param read_taken: returns the addresses of others, each with its holder.
     :param is_same_uplink: the uplink is in the physical network in which it was.
+    :param read_avoided: returns the addresses that only a pin may take.
     """
     held = {key: Held("", *parse_numbers(" ".join(words))) for key, words in network.saved.items()}
     held.update(_renamed(network, holdings))
     existing = _existing(network, holdings, is_same_uplink)
     avoided = _avoided(network)
+    read_avoided = cache(read_avoided)
     addresses: dict[Key, list[str]] = {}
     for space, needs in _needs_by_space(network, held, is_same_uplink).items():
         in_database = existing.get(space, set()) | existing.get(None, set())
-        pool = AddressPool(network.name, partial(read_taken, space), in_database, avoided)
+        pool = AddressPool(network.name, partial(read_taken, space), in_database, read_avoided, avoided)
         for key, given in zip(needs, pool.give(list(needs.values()))):
             addresses[key] = list(map(text_of, given))
     return Choices(addresses, _macs(network, held))

@@ -13,25 +13,27 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple, Optional
 
-from ..._base.addresses import is_link_local, text_of
+from ..._base.address_ranges import EVERYTHING
+from ..._base.addresses import is_link_local, text_of, version_of, version_of_text
 from ..._base.errors import InvalidValue
 from ..._ovn import marks
 from ..._ovn.mtu import ETHERNET
+from ..._ovn.network.names import RowNames
+from ..._ovn.routes import RouterRows
 from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import only_safe
 from ..security_groups.text import Row
-from .address_ranges import EVERYTHING
 from .balancers import add_balancers
 from .choices import UPLINK, Choices, mac_of
 from .dhcp import dhcpv4_options, dhcpv6_options, router_advertisements
-from .dns import records
+from .dns import is_within_limits, records
 from .filters import add_filters
-from .model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload, version_of, version_of_text
+from .model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload
 from .peer_rows import PeerLink, add_peers
+from .peer_snat import addresses_of_peers
 from .policies import add_anti_spoofing, policies
 from .rate_limits import add_rate_limits
 from .raw import PHYSICAL_SWITCH_KEY, SourcedDocument
-from .routes import RouterRows
 
 _ROUTER_OPTIONS = {
     "mac_binding_age_threshold": "300",
@@ -93,18 +95,20 @@ def compile_network(network: DesiredNetwork, choices: Choices, site: SiteFacts) 
         router.setdefault("static_routes", []).append(route)
     add_balancers(rows, network, choices, site.release)
     if network.subnets:
-        rows.add("dns", "workloads", _dns(network, choices, site))
+        dns = rows.add("dns", "workloads", _dns(network, choices, site))
+        if is_within_limits(network, dns["records"]):
+            rows.vouch_for(dns["records"])
     add_peers(rows, network, choices, site.links, router, only_safe(_DNS_OPTIONS, site.release))
     add_filters(rows, network, choices, site.release)
     add_rate_limits(rows, network)
     rows.merge(network.document)
     if network.uplink:
-        add_anti_spoofing(router, network.router_port("uplink"), site.foreign)
+        add_anti_spoofing(router, network.names.uplink_router_port, site.foreign)
     return rows
 
 
 def _dns(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> Row:
-    switches = [network.row(name) for name in network.subnets]
+    switches = [network.names.switch(name) for name in network.subnets]
     row: Row = {"name": network.name, "switches": switches, "records": records(network, choices)}
     if options := only_safe(_DNS_OPTIONS, site.release):
         row["options"] = options
@@ -150,12 +154,12 @@ def _connect(
     The MAC address follows from the IP address, so a new name does not change it.
     """
     port = {
-        "name": network.router_port(name),
+        "name": network.names.router_port(name),
         "mac": mac_of(network.name, "router", addresses[0]),
         "networks": _interfaces(addresses, link),
     }
     peer = {
-        "name": network.peer_port(name),
+        "name": network.names.switch_port(name),
         "type": "router",
         "addresses": ["router"],
         "options": {"router-port": port["name"]},
@@ -173,12 +177,12 @@ def _add_subnet(
     router: Row,
 ) -> None:
     """Add the switch of a subnet with its ports and DHCP options, and connect it."""
-    name = network.row(subnet.name)
+    name = network.names.switch(subnet.name)
     mtu = mtu_of(subnet, site)
     gateways = [*map(text_of, subnet.gateways.values())]
     router_port, exit_port = _connect(rows, network, subnet.name, subnet, gateways)
     if subnet.segment:
-        exit_port = rows.of(subnet.key, _localnet(network.localnet(subnet.name), subnet.segment))
+        exit_port = rows.of(subnet.key, _localnet(network.names.localnet(subnet.name), subnet.segment))
     elif subnet.isolated:  # a router that leads nowhere advertises the prefix, and lets workloads find their DNS server
         rows.add("logical_routers", subnet.key, {"name": name, "ports": [router_port]})
     else:
@@ -191,12 +195,14 @@ def _add_subnet(
             router_port["ipv6_ra_configs"] = router_advertisements(subnet, subnet.dhcp, mtu, site.release)
     # not the router's, whose packets would then pass for replies of DHCP
     server_mac = mac_of(network.name, "dhcp", gateways[0])
-    dhcp_columns = _add_dhcp_options(rows, name, subnet, server_mac, mtu)
+    dhcp_columns = _add_dhcp_options(rows, network.names, subnet, server_mac, mtu)
     guest_settings = _guest_settings(subnet, mtu)
     ports = [exit_port]
     for workload in workloads:
         port = _workload_port(workload, choices, guest_settings)
         port.update(dhcp_columns)
+        if workload.permitted == [] and not workload.routes and not workload.chassis:  # has no free-form value
+            rows.vouch_for(port)
         ports.append(rows.of(f"workloads.{workload.name}", port))
     ids = {marks.SUBNET: subnet.name, marks.CIDR: " ".join(cidr.text for cidr in subnet.cidrs.values())}
     if check_sources := choices.addresses.get(("subnets", subnet.name)):
@@ -204,13 +210,15 @@ def _add_subnet(
     rows.add("logical_switches", subnet.key, {"name": name, "external_ids": ids, "ports": ports})
 
 
-def _add_dhcp_options(rows: SourcedDocument, switch: str, subnet: Subnet, server_mac: str, mtu: int) -> dict[str, str]:
+def _add_dhcp_options(
+    rows: SourcedDocument, names: RowNames, subnet: Subnet, server_mac: str, mtu: int
+) -> dict[str, str]:
     """Add the DHCP options of a subnet, and return the columns with which a port refers to them."""
     if subnet.dhcp is None:
         return {}
     columns = {}
     for version, cidr in subnet.cidrs.items():
-        name = f"{switch}-ipv{version}"
+        name = names.dhcp_options(subnet.name, version)
         if version == 4:
             options = dhcpv4_options(subnet, subnet.dhcp, server_mac, mtu)
         else:
@@ -292,7 +300,7 @@ def _add_uplink(
     router["static_routes"] = [_default_route(gateway, port["name"]) for gateway in uplink.gateways.values()]
     router["nat"] = list(_floating_ips(rows, network, choices))
     for version, address in zip(uplink.cidrs, addresses):
-        router["nat"] += _snat(rows, network, inside, address, _floating_addresses(network, choices, version))
+        router["nat"] += _snat(rows, network, site, address, _floating_addresses(network, choices, version))
 
 
 def _physical_switch(physical: Physical, peer: Row) -> Row:
@@ -330,21 +338,29 @@ def _floating_addresses(network: DesiredNetwork, choices: Choices, version: int)
 
 
 def _snat(
-    rows: SourcedDocument, network: DesiredNetwork, inside: list[Subnet], router_address: str, floating: list[str]
+    rows: SourcedDocument, network: DesiredNetwork, site: SiteFacts, router_address: str, floating: list[str]
 ) -> Iterator[Row]:
     """Return the SNAT rules for the IP version of one address of the router.
 
-    A routed subnet needs SNAT for the network's floating IPs, or their replies would bypass the NAT.
+    A routed subnet needs SNAT for the network's floating IPs, or their replies would bypass the NAT. It also needs SNAT
+    for the public addresses of peers: see `peer_snat`.
     """
     version = version_of_text(router_address)
-    address_set = network.group(f"floating{version}")
-    if floating and any(subnet.outside.get(version) == "routed" for subnet in inside):
-        rows.add("address_sets", "uplink", {"name": address_set, "addresses": floating})
-    for subnet in inside:
-        if version not in subnet.cidrs:
+    address_sets = {}
+    for subnet in network.subnets.values():
+        if subnet.outside.get(version, "none") == "none":
             continue
-        rule = {"type": "snat", "external_ip": router_address, "logical_ip": subnet.cidrs[version].text}
+        cidr = subnet.cidrs[version].text
+        rule = {"type": "snat", "external_ip": router_address, "logical_ip": cidr}
         if subnet.outside[version] == "nat":
             yield rows.of(subnet.key, rule)
-        elif subnet.outside[version] == "routed" and floating:
-            yield rows.of(subnet.key, {**rule, "allowed_ext_ips": address_set})
+        elif network.peers:
+            name = network.names.translated_destinations(cidr)
+            address_sets[name] = sorted({*floating, *addresses_of_peers(cidr, site.links.values())})
+            yield rows.of(subnet.key, {**rule, "allowed_ext_ips": name})
+        elif floating:
+            name = network.names.floating_ips(version)
+            address_sets[name] = floating
+            yield rows.of(subnet.key, {**rule, "allowed_ext_ips": name})
+    for name, addresses in address_sets.items():
+        rows.add("address_sets", "uplink", {"name": name, "addresses": addresses})

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
+from ..._base.address_ranges import AddressRanges
 from ..._base.addresses import SubnetRange
-from .address_ranges import AddressRanges
+from ..._ovn.routes import size_of
 from .model import DesiredNetwork, Peer
-from .routes import size_of
 
 
 def inside_subnets(network: DesiredNetwork) -> AddressRanges:

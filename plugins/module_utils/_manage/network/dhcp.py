@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from ..._base.addresses import text_of
+from ..._base.addresses import text_of, version_of
 from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import only_safe
-from .model import Dhcp, Subnet, version_of
+from .model import Dhcp, Subnet
 
 
 def dhcpv4_options(subnet: Subnet, dhcp: Dhcp, server_mac: str, mtu: int) -> dict[str, str]:

@@ -6,13 +6,19 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from ipaddress import ip_address
 from typing import NamedTuple
 
+from ..._base.addresses import version_of, version_of_text
+from ..rows.typed import MOST_ELEMENTS
 from .choices import Choices
-from .model import Balancer, DesiredNetwork, Peer, Workload, version_of, version_of_text
+from .model import Balancer, DesiredNetwork, Peer, Workload
 from .values import looks_like_address
+
+_LONGEST_NAME = 253
+_HEADER_BYTES = 16  # with the type and class of the question
+_RECORD_BYTES = {4: 14, 6: 26}  # of an A and an AAAA record, without the name
 
 
 class _Host(NamedTuple):
@@ -34,6 +40,29 @@ def records(network: DesiredNetwork, choices: Choices) -> dict[str, str]:
     """
     balancers = [balancer for balancer in network.balancers if not balancer.is_forward]
     return _records(network, choices, network.workloads.values(), balancers, (4, 6))
+
+
+def is_within_limits(network: DesiredNetwork, generated: Mapping[str, str]) -> bool:
+    """Whether generated records are valid. Their labels and addresses always are."""
+    if any(looks_like_address(subnet.domain) for subnet in network.subnets.values()):
+        return False
+    return 0 < len(generated) <= MOST_ELEMENTS and max(map(len, generated)) <= _LONGEST_NAME
+
+
+def reply_sizes(network: DesiredNetwork, choices: Choices) -> dict[str, int]:
+    """Return the bytes in the largest reply for each name that several workloads or load balancers can share.
+
+    OVN repeats the name in each record, and never truncates a reply.
+    """
+    workloads = [workload for workload in network.workloads.values() if workload.names]
+    balancers = [balancer for balancer in network.balancers if balancer.names]
+    sizes = {}
+    for name, answer in _records(network, choices, workloads, balancers, (4, 6)).items():
+        encoded_name = len(name) + 2
+        versions = list(map(version_of_text, answer.split()))
+        answers = max(versions.count(version) * (encoded_name + size) for version, size in _RECORD_BYTES.items())
+        sizes[name] = _HEADER_BYTES + encoded_name + answers
+    return sizes
 
 
 def records_for_peer(
@@ -68,13 +97,19 @@ def _records(
         addresses = _of_versions(choices.addresses["workloads", workload.name], versions)
         hosts.append(_Host(workload.name.lower(), workload.names, [workload.subnet.domain], addresses))
         for address in addresses:
-            pointer = ip_address(address).reverse_pointer
+            pointer = _reverse_name(address)
             # an isolated subnet can have the addresses of another one
             if not workload.subnet.isolated or pointer not in pointers:
                 pointers[pointer] = f"{workload.name.lower()}.{workload.subnet.domain}"
     by_name = {**_by_further_name(hosts), **_by_name(hosts)}
     answers = {name: _answer(addresses) for name, addresses in by_name.items() if addresses}
     return {name: answer for name, answer in {**answers, **pointers}.items() if not looks_like_address(name)}
+
+
+def _reverse_name(address: str) -> str:
+    if ":" in address:
+        return ip_address(address).reverse_pointer
+    return ".".join([*reversed(address.split(".")), "in-addr.arpa"])
 
 
 def _of_versions(addresses: list[str], versions: Collection[int]) -> list[str]:
@@ -109,6 +144,7 @@ def _answer(addresses: list[str]) -> str:
     Resolvers ask for both IP versions, and OVN cannot answer that a name has no AAAA record. It forwards the query or
     refuses it, and then the whole lookup fails with musl, and before OVN 24.03 also with glibc.
     """
-    if any(":" in address for address in addresses):
-        return " ".join(addresses)
-    return " ".join([*addresses, *(f"::ffff:{address}" for address in addresses)])
+    answer = " ".join(addresses)
+    if ":" in answer:
+        return answer
+    return " ::ffff:".join([answer, *addresses])

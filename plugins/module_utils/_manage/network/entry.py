@@ -5,16 +5,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional, TypeVar
 
 from ..._ovn.mistakes import AlreadyReported, Mistakes
 from ..._ovn.name_ranges import MOST_NAMES, has_range
 from ..._ovn.values import excerpt, expect, mapping
 from . import values
+from .key_types import Key, Reader, Section
 
 T = TypeVar("T")
-Reader = Callable[[Any, str], T]  # gets a value and its place
 
 
 class OptionMistakes(Mistakes):
@@ -28,16 +28,16 @@ class OptionMistakes(Mistakes):
 class OptionReader:
     """One dictionary, such as the uplink or a workload. A key without a value counts as omitted."""
 
-    def __init__(self, given: Any, known: Collection[str], place: str, mistakes: OptionMistakes) -> None:
+    def __init__(self, given: Any, section: type[Section], place: str, mistakes: OptionMistakes) -> None:
         self.place = place
         self.mistakes = mistakes
         self._given: Mapping[str, Any] = mapping(given, place)
         self._earlier_mistakes = len(mistakes.errors)
         self._has_unknown_key = False
         for key in self._given:
-            if key not in known:
+            if key not in section.by_name:
                 self._has_unknown_key = True
-                mistakes.add(self.place_of(key), "unknown key", values.unknown(key, known))
+                mistakes.add(self.place_of(key), "unknown key", values.unknown(key, section.by_name))
 
     def place_of(self, key: str) -> str:
         """Return the place of a key in the options."""
@@ -55,20 +55,33 @@ class OptionReader:
         """Return a value as it was written."""
         return self._given[key] if self.has(key) else default
 
-    def read(self, key: str, reader: Reader[T]) -> Optional[T]:
-        """Return a value; `None` if it is omitted or has a mistake."""
-        value = self._given.get(key)
+    def get(self, key: Key[T]) -> Optional[T]:
+        """Read a key with the reader of its type."""
+        if key.name not in self._given and not key.required:
+            return key.default
+        return self.read(key, key.type.read)
+
+    def value(self, key: Key[T]) -> T:
+        """Read a key that has a default. After a mistake, return the default, so that reading can continue."""
+        value = self.get(key)
+        return readable(key.default) if value is None else value
+
+    def read(self, key: Key[Any], reader: Reader[T]) -> Optional[T]:
+        """Read a key's value or its default; return `None` without either, and after a mistake."""
+        value = self._given.get(key.name)
+        if key.required and value in (None, [], ""):
+            self.report_missing(key)
+            return None
+        if value is None:
+            value = key.default
         if value is None:
             return None
-        return self.mistakes.attempt(reader, value, self.place_of(key))
+        return self.mistakes.attempt(reader, value, self.place_of(key.name))
 
-    def require(self, key: str, reader: Reader[T], example: str) -> Optional[T]:
-        """Return a value that must not be omitted; `None` after a mistake."""
-        if self._given.get(key) not in (None, [], ""):
-            return self.read(key, reader)
-        if key in self._given or not self._has_unknown_key:  # otherwise, it is probably the misspelt one
-            self.mistakes.add(self.place_of(key), f"is required, such as {example}")
-        return None
+    def report_missing(self, key: Key[Any]) -> None:
+        """Record that a key is required, unless an unknown key is probably its misspelling."""
+        if key.name in self._given or not self._has_unknown_key:
+            self.mistakes.add(self.place_of(key.name), f"is required, such as {key.example}")
 
     def warn_without_value(self, key: str, effect: str, remedy: str) -> None:
         """Warn if a key that protects something has no value, as after an empty variable."""

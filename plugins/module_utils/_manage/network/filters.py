@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from itertools import product
 
-from ..._base.addresses import subnet_of, text_of
-from ..._ovn import marks
+from ..._base.addresses import subnet_of, text_of, version_of, version_of_text
+from ..._ovn.network.names import InternalGroup
+from ..._ovn.network.row_marks import security_group_name
 from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import is_safe
 from ..._ovn.values import InvalidPolicy
@@ -16,19 +17,16 @@ from ..security_groups.notices import Notices
 from ..security_groups.security_groups import port_groups
 from ..security_groups.text import ALLOW, DROP, Row, any_of, one_of
 from ..security_groups.tracking import Traffic, check_tracking
-from .acls import ABOVE_REFUSALS, ABOVE_RULES, MONITOR, acl, add_acl, after_balancers, among
+from .acls import ABOVE_REFUSALS, ABOVE_RULES, MONITOR, acl, add_acl, after_balancers, among, unmatched_columns
 from .allowing import allowed_traffic, allowing_acls
 from .choices import Choices
 from .destinations import behind_router
-from .model import DesiredNetwork, version_of, version_of_text
+from .excepted_listeners import closed_listeners, closing_acl
+from .model import DesiredNetwork
 from .policies import link_local_policies
 from .raw import SourcedDocument
 from .refusals import RefusingRule, refusals_of
 from .rule_addresses import RuleAddresses
-
-# the port groups of this file that have rules that drop
-DROPPING_GROUPS = ("uplink", "sg", "names", "unsecured", "all", "senders")
-_LONGEST_NAME = 63  # of an ACL
 
 
 def add_filters(rows: SourcedDocument, network: DesiredNetwork, choices: Choices, release: Version) -> None:
@@ -45,6 +43,7 @@ def add_filters(rows: SourcedDocument, network: DesiredNetwork, choices: Choices
     except InvalidPolicy as e:
         raise e.for_task() from None
     if any(workload.groups for workload in network.workloads.values()):
+        _close_excepted_listeners(rows, network, choices)
         _add_refusals_at_senders(rows, network, refusals)
         if refusals:
             _keep_link_local_packets_on_link(rows)
@@ -66,14 +65,14 @@ def _add_uplink_filter(rows: SourcedDocument, network: DesiredNetwork) -> None:
             hidden += [cidr.text for version, cidr in subnet.cidrs.items() if subnet.outside[version] != "routed"]
     hidden += behind_router(network).cidrs()
     if network.uplink and hidden:
-        name = network.group("uplink")
+        name = network.names.internal_group(InternalGroup.UPLINK)
         acls = [
             acl("to-lport", DROP, "drop", f"outport == @{name}", among("dst", hidden)),
             # this sender would pass the first rule
             acl("from-lport", DROP, "drop", f"eth.src == {MONITOR}", among("dst", hidden)),
             acl("from-lport", DROP, "drop", f"inport == @{name}", among("src", hidden)),
         ]
-        rows.add("port_groups", "uplink", {"name": name, "ports": [network.peer_port("uplink")], "acls": acls})
+        rows.add("port_groups", "uplink", {"name": name, "ports": [network.names.uplink_switch_port], "acls": acls})
 
 
 def _add_security_groups(
@@ -92,8 +91,10 @@ def _add_security_groups(
     plain = {}
     for group, rules in network.rules.items():
         plain[group] = {"ports": ports[group], "rules": [rule.plain_part() for rule in rules if rule.is_plain]}
-    for row in port_groups(plain, network.group("sg"), Notices(), _needed(network)):
-        group = row.get("external_ids", {}).get(marks.SECURITY_GROUP)
+    for row in port_groups(
+        plain, network.names.internal_group(InternalGroup.DEFAULT_DENY), Notices(), _needed(network)
+    ):
+        group = security_group_name(row.get("external_ids", {})) or ""
         if group:
             _add_rules(row, network, group, addresses, refusals)
             rows.add("port_groups", f"security_groups.{group}", row)
@@ -129,16 +130,20 @@ def _complete_default_deny(port_group: Row, network: DesiredNetwork, has_refusal
     _apply_after_balancers(port_group)
     for row in port_group["acls"]:
         if row["action"] == "drop":
-            row["action"] = network.unmatched.action
-            if network.unmatched.log:
-                row.update(log=True, name=f"{network.name}-unmatched"[-_LONGEST_NAME:])
+            row.update(unmatched_columns(network))
         elif has_refusals:
             row["priority"] = ABOVE_REFUSALS
 
 
+def _close_excepted_listeners(rows: SourcedDocument, network: DesiredNetwork, choices: Choices) -> None:
+    by_name = {row["name"]: row for row in rows.document["port_groups"]}
+    for closed in closed_listeners(network, choices):
+        add_acl(by_name[network.names.security_group(closed.rule.group)], closing_acl(network, closed))
+
+
 def _add_refusals_at_senders(rows: SourcedDocument, network: DesiredNetwork, refusals: list[RefusingRule]) -> None:
     """Apply the ingress rules that drop or reject to the workloads that would arrive with an outside address."""
-    name = network.group("senders")
+    name = network.names.internal_group(InternalGroup.SENDERS)
     ports = [workload.port for workload in network.workloads.values() if workload.subnet.at_router]
     port_group: Row = {"name": name, "ports": ports, "acls": []}
     for refusal in refusals:
@@ -185,7 +190,7 @@ def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork, allowed: l
     filtered = [workload for workload in network.workloads.values() if workload.groups]
     ports = [workload.port for workload in filtered if querying_groups.isdisjoint(workload.groups)]
     if ports:
-        name = network.group("names")
+        name = network.names.internal_group(InternalGroup.NAME_LOOKUPS)
         senders = f"(ip4.src == ${name}_ip4 || ip6.src == ${name}_ip6)"
         query = [senders, "udp.dst == 53", among("dst", map(text_of, sorted(servers)))]
         acls = [
@@ -211,9 +216,7 @@ def _may_query(traffic: Traffic, servers: set[int], inside: set[int]) -> bool:
 
     A group or address set may contain those `inside`, and any if the rule is about DNS.
     """
-    if traffic.incoming or traffic.protocol not in ("any", "udp"):
-        return False
-    if traffic.ports and not any(first <= 53 <= last for first, last in traffic.ports):
+    if traffic.incoming or not traffic.covers("udp", 53):
         return False
     reachable = {server for server in servers if version_of(server) in traffic.versions}
     if not reachable or not traffic.peers:
@@ -238,7 +241,7 @@ def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, choices: Choic
             ports.update(filtered_ports)
             addresses += choices.of_balancer(balancer)
     if ports:
-        name = network.group("backends")
+        name = network.names.internal_group(InternalGroup.HAIRPINS)
         from_balancers = among("src", dict.fromkeys(addresses))
         hairpin = acl("to-lport", priority, "allow", f"outport == @{name}", "flags.loopback == 1", from_balancers)
         rows.add("port_groups", "security_groups", {"name": name, "ports": sorted(ports), "acls": [hairpin]})
@@ -249,10 +252,10 @@ def _add_impostor_filter(rows: SourcedDocument, network: DesiredNetwork) -> None
 
     They would pass ingress rules.
     """
-    ports = [network.localnet(name) for name, subnet in network.subnets.items() if subnet.segment]
+    ports = [network.names.localnet(name) for name, subnet in network.subnets.items() if subnet.segment]
     ports += [workload.port for workload in network.workloads.values() if workload.permitted is None]
     if ports:
-        name = network.group("unsecured")
+        name = network.names.internal_group(InternalGroup.UNSECURED)
         dhcp_options = [row["options"] for row in rows.document.get("dhcp_options", ())]
         server_macs = sorted({options.get("server_mac") or options["server_id"] for options in dhcp_options})
         senders = [f"eth.src == {MONITOR}"]
@@ -268,8 +271,8 @@ def _add_dns_guard(rows: SourcedDocument, network: DesiredNetwork) -> None:
     Before 25.03, OVN can deliver every such packet past ingress rules, if the switch has DNS names (CVE-2025-0650).
     Packets from outside are not tracked yet, and only their destination port tells them from replies.
     """
-    name = network.group("all")
-    filtered = network.group("sg")
+    name = network.names.internal_group(InternalGroup.DNS_GUARD)
+    filtered = network.names.internal_group(InternalGroup.DEFAULT_DENY)
     targets = f"(ip4.dst == ${filtered}_ip4 || ip6.dst == ${filtered}_ip6)"
     acls = [
         acl("from-lport", ABOVE_RULES, "drop", f"inport == @{name}", "udp.src == 53"),

@@ -8,32 +8,35 @@ from __future__ import annotations
 from typing import Optional
 
 from ..._base.errors import InvalidValue, few
+from ..._ovn.network.stored import StoredNetwork
+from .choices import Holdings
 from .model import DesiredNetwork
-from .own import Own
 
 FEW_WORKLOADS = 10  # up to this number, a run may remove most workloads without `prune_limit`
 ALL_ROWS = "100%"
 
 
-def removed_workloads(network: DesiredNetwork, own: Own) -> list[str]:
+def removed_workloads(network: DesiredNetwork, holdings: Holdings) -> list[str]:
     """Return the workloads that go. A renamed one stays, by `was` or by its port."""
     staying = {*network.workloads, *(workload.was for workload in network.workloads.values())}
     ports = {workload.port for workload in network.workloads.values()}
-    return sorted(name for port, name in own.holdings.ports.items() if name not in staying and port not in ports)
+    return sorted(name for port, name in holdings.ports.items() if name not in staying and port not in ports)
 
 
-def prune_limit(network: DesiredNetwork, own: Own, given: Optional[str], is_absent: bool) -> Optional[str]:
+def prune_limit(
+    network: DesiredNetwork, stored: StoredNetwork, holdings: Holdings, given: Optional[str], is_absent: bool
+) -> Optional[str]:
     """Return the limit for a task; `None` leaves it to `topology`, which refuses to remove most rows.
 
     :raises InvalidValue: the task would empty the network, and does not say so.
     """
-    lacks_subnets = bool(own.subnets) and "subnets" not in network.keys
-    has_only_a_name = own.is_network and network.keys == {"name"}
+    lacks_subnets = bool(stored.subnets) and "subnets" not in network.keys
+    has_only_a_name = stored.exists and network.keys == {"name"}
     if (lacks_subnets or has_only_a_name) and not is_absent and given != ALL_ROWS:
         raise InvalidValue(
             (
                 f"missing, but the task describes the whole network {network.name}, "
-                f"and would remove {few(sorted(own.subnets)) or 'all of it'}"
+                f"and would remove {few(sorted(stored.subnets)) or 'all of it'}"
             ),
             option="subnets",
             remedy=(
@@ -41,11 +44,11 @@ def prune_limit(network: DesiredNetwork, own: Own, given: Optional[str], is_abse
                 "or use northbound.ovn.network_info to look at it"
             ),
         )
-    if given or not own.is_network:
+    if given or not stored.exists:
         return given
     if is_absent:
         return ALL_ROWS
     # A small change of the options can replace most rows, so only the workloads decide.
-    removed = len(removed_workloads(network, own))
-    staying = len(own.holdings.ports) - removed
+    removed = len(removed_workloads(network, holdings))
+    staying = len(holdings.ports) - removed
     return None if removed > max(FEW_WORKLOADS, staying) else ALL_ROWS

@@ -5,52 +5,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import partial
 from typing import Any, Optional
 
-from ..._base.addresses import SubnetRange, subnet_of, text_of
+from ..._base.addresses import SubnetRange, subnet_of, text_of, version_of
 from ..._ovn.mistakes import AlreadyReported
-from ..._ovn.mtu import ETHERNET
-from ..._ovn.values import InvalidPolicy, expect, flag, listed, number, text
+from ..._ovn.values import InvalidPolicy, expect, listed, number
 from . import values
 from .dhcp_option import read_dhcp
 from .entry import OptionMistakes, OptionReader, readable
-from .model import IPV6_MTU, Dhcp, Link, Segment, Subnet, Uplink, version_of
+from .key_types import MTU
+from .keys import OutsideKeys, SubnetKeys, UplinkKeys
+from .model import IPV6_MTU, Link, Segment, Subnet, Uplink
 
-UPLINK_KEYS = ("network", "vlan", "gateway", "addresses", "dns", "address", "chassis", "mtu")
-SUBNET_KEYS = (
-    "cidr",
-    "gateway",
-    "addresses",
-    "dns",
-    "domain",
-    "mtu",
-    "outside",
-    "isolated",
-    "physical",
-    "vlan",
-    "link_local",
-    "groups",
-    "dhcp",
-)
-_LINK_LOCAL = ("any", "eui64")
-_OUTSIDE = ("nat", "routed", "none")
 _SHORT = 0xFFFF  # the last IPv6 address that is chosen by default, so that addresses stay short
 
 
 def read_uplink(options: Any, mistakes: OptionMistakes) -> Uplink:
     """Return the uplink."""
-    entry = OptionReader(options, UPLINK_KEYS, "uplink", mistakes)
-    physical = entry.require("network", values.name, "public, the name of a physical network in the bridge mappings")
-    vlan = entry.read("vlan", values.vlan)
+    entry = OptionReader(options, UplinkKeys, "uplink", mistakes)
+    physical = entry.get(UplinkKeys.network)
+    vlan = entry.get(UplinkKeys.vlan)
     entry.warn_without_value("vlan", "the uplink is in the untagged network", "set the VLAN, or omit the key")
-    ranges = entry.require("addresses", values.ranges, "192.0.2.10-192.0.2.99")
-    routers = entry.require("gateway", lambda given, _place: _uplink_gateways(listed(given), ranges), "192.0.2.254/24")
-    servers = entry.read("dns", _servers)
-    pinned = entry.read("address", values.addresses)
-    chassis = entry.read("chassis", _chassis)
-    mtu = entry.read("mtu", partial(_mtu, routers or ()))
+    ranges = entry.get(UplinkKeys.addresses)
+    routers = entry.read(UplinkKeys.gateway, lambda given, _place: _uplink_gateways(listed(given), ranges))
+    servers = entry.get(UplinkKeys.dns)
+    pinned = entry.get(UplinkKeys.address)
+    chassis = entry.read(UplinkKeys.chassis, _chassis)
+    mtu = entry.read(UplinkKeys.mtu, partial(_mtu, routers or ()))
     if entry.has_mistakes or physical is None or ranges is None or routers is None:
         raise AlreadyReported
     for part in ranges:
@@ -65,12 +48,13 @@ def read_uplink(options: Any, mistakes: OptionMistakes) -> Uplink:
         segment=Segment(physical, vlan),
         pinned=pinned or [],
         chassis=chassis,
-        mtu=mtu or ETHERNET,
+        needs_dns=servers != [],
+        mtu=readable(mtu),
     )
 
 
 def _chassis(given: Any, place: str) -> list[str]:
-    names = [*dict.fromkeys(text(name, place) for name in listed(given))]
+    names = values.chassis_names(given, place)
     expect(bool(names) and all(name.split() == [name] for name in names), place, "must be names of chassis, or omitted")
     return names
 
@@ -113,20 +97,22 @@ def read_subnet(
     """Return one subnet. All keys are read first, then they are compared, and then omitted ones get defaults."""
     place = f"subnets.{name}"
     expect(name != "uplink", place, "this name is reserved", "use another one")
-    entry = OptionReader(options, SUBNET_KEYS, place, mistakes)
-    cidrs = entry.require("cidr", _cidrs, "10.1.0.0/24") or {}
-    physical = entry.read("physical", values.name)
-    vlan = entry.read("vlan", values.vlan)
-    isolated = bool(entry.read("isolated", flag))
-    named_gateways = entry.read("gateway", partial(_gateways, cidrs)) or {}
-    ranges = entry.read("addresses", partial(_ranges, cidrs)) or []
-    modes = entry.read("outside", partial(_outside_modes, mistakes)) or {}
-    servers = entry.read("dns", _servers)
-    domain = entry.read("domain", _domain)
-    mtu = entry.read("mtu", partial(_mtu, cidrs))
-    link_local = entry.read("link_local", _link_local)
-    groups = entry.read("groups", lambda given, key: values.references(given, known_groups, key, "security_groups"))
-    dhcp = entry.read("dhcp", partial(read_dhcp, cidrs, mistakes)) if entry.has("dhcp") else Dhcp()
+    entry = OptionReader(options, SubnetKeys, place, mistakes)
+    cidrs = entry.read(SubnetKeys.cidr, _cidrs) or {}
+    physical = entry.get(SubnetKeys.physical)
+    vlan = entry.get(SubnetKeys.vlan)
+    isolated = entry.value(SubnetKeys.isolated)
+    named_gateways = entry.read(SubnetKeys.gateway, partial(_gateways, cidrs)) or {}
+    ranges = entry.read(SubnetKeys.addresses, partial(_ranges, cidrs)) or []
+    modes = entry.read(SubnetKeys.outside, partial(_outside_modes, mistakes)) or {}
+    servers = entry.get(SubnetKeys.dns)
+    domain = entry.get(SubnetKeys.domain)
+    mtu = entry.read(SubnetKeys.mtu, partial(_mtu, cidrs))
+    link_local = entry.get(SubnetKeys.link_local)
+    groups = entry.read(
+        SubnetKeys.groups, lambda given, key: values.references(given, known_groups, key, "security_groups")
+    )
+    dhcp = entry.read(SubnetKeys.dhcp, partial(read_dhcp, cidrs, mistakes))
     _warn_of_missing_values(entry)
     if entry.has_mistakes:
         raise AlreadyReported
@@ -139,6 +125,8 @@ def read_subnet(
         next_hops = {}
     if servers is None:
         servers = _inherited_servers(uplink, outside, is_physical=bool(segment) and not isolated)
+        if uplink and not servers:
+            mistakes.warnings += _missing_dns(uplink, outside, place)
     return Subnet(
         key=place,
         cidrs=cidrs,
@@ -150,7 +138,7 @@ def read_subnet(
         isolated=isolated,
         outside=outside,
         next_hops=next_hops,
-        domain=domain or _domain(f"{network}.internal", f"{place}.domain"),
+        domain=domain or values.domain(f"{network}.internal", f"{place}.domain"),
         mtu=mtu,
         any_link_local=6 in cidrs and _permits_any_link_local(link_local, segment),
         groups=groups or [],
@@ -179,10 +167,6 @@ def _usable_servers(servers: list[int], gateways: Mapping[int, int]) -> list[int
     return usable or list(gateways.values())[:1]
 
 
-def _link_local(given: Any, place: str) -> str:
-    return values.choice(given, _LINK_LOCAL, place)
-
-
 def _permits_any_link_local(link_local: Optional[str], segment: Optional[Segment]) -> bool:
     if link_local is None:  # in a physical network, a workload could take the address of a real router
         return segment is None
@@ -194,7 +178,7 @@ def _outside(
 ) -> dict[int, str]:
     """Return how a subnet reaches the uplink in each of its IP versions, with the defaults."""
     if is_behind_router:
-        return {version: modes.get(version, "nat") for version in versions}
+        return {version: modes[version] for version in versions}
     expect(
         not entry.has("outside"),
         entry.place_of("outside"),
@@ -260,6 +244,23 @@ def _router_addresses(
     return addresses
 
 
+def _missing_dns(uplink: Uplink, outside: Mapping[int, str], place: str) -> Iterator[str]:
+    """Warn if a subnet that inherits no DNS server reaches the internet."""
+    versions = [version for version in uplink.cidrs if outside.get(version, "none") != "none"]
+    if not versions or not uplink.needs_dns:
+        return
+    if uplink.dns:
+        yield (
+            f"{place}: its guests cannot resolve internet names, because uplink.dns has no IPv{versions[0]} server; "
+            "add one, or write dns: [] in the subnet if they need none"
+        )
+    else:
+        yield (
+            "uplink.dns: is not set, so guests cannot resolve internet names; "
+            "list your DNS servers, or write [] if the guests need none"
+        )
+
+
 def _inherited_servers(uplink: Optional[Uplink], outside: Mapping[int, str], is_physical: bool) -> list[int]:
     """Return the DNS servers of the uplink that a subnet can reach."""
     if uplink is None:
@@ -267,13 +268,10 @@ def _inherited_servers(uplink: Optional[Uplink], outside: Mapping[int, str], is_
     return [server for server in uplink.dns if is_physical or outside.get(version_of(server), "none") != "none"]
 
 
-def _domain(given: Any, place: str) -> str:
-    return values.name(text(given, place).removesuffix("."), place).lower()
-
-
 def _mtu(versions: Collection[int], given: Any, place: str) -> int:
-    smallest = IPV6_MTU if 6 in versions else 576
-    return number(given, smallest, 65000, place)
+    if 6 in versions:
+        return number(given, IPV6_MTU, MTU.schema["maximum"], place)
+    return MTU.read(given, place)
 
 
 def check_overlaps(links: Iterable[Link]) -> None:
@@ -292,10 +290,6 @@ def check_overlaps(links: Iterable[Link]) -> None:
                 "use different subnets, or put them into different networks",
             )
         overlapping.append((cidr, link))
-
-
-def _servers(given: Any, place: str) -> list[int]:
-    return [*dict.fromkeys(values.address(server, place) for server in listed(given))]
 
 
 def _expect_inside(part: SubnetRange, cidrs: Iterable[SubnetRange], place: str) -> None:
@@ -334,10 +328,10 @@ def _with_default_ranges(
 def _outside_modes(mistakes: OptionMistakes, given: Any, place: str) -> dict[int, str]:
     """Return how a subnet reaches the uplink, by IP version."""
     if not isinstance(given, Mapping):
-        return dict.fromkeys((4, 6), values.choice(given, _OUTSIDE, place))
-    entry = OptionReader(given, ("ipv4", "ipv6"), place, mistakes)
+        return dict.fromkeys((4, 6), OutsideKeys.ipv4.type.read(given, place))
+    entry = OptionReader(given, OutsideKeys, place, mistakes)
     modes = {}
-    for version in (4, 6):
-        entry.warn_without_value(f"ipv{version}", "the subnet reaches the outside", "write nat, routed or none")
-        modes[version] = values.choice(entry.raw(f"ipv{version}", "nat"), _OUTSIDE, place)
+    for version, key in ((4, OutsideKeys.ipv4), (6, OutsideKeys.ipv6)):
+        entry.warn_without_value(key.name, "the subnet reaches the outside", "write nat, routed or none")
+        modes[version] = entry.value(key)
     return modes

@@ -1,40 +1,44 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a network loses by its new options, by name: workloads, subnets, outside addresses and protections. Pure."""
+"""Compare a stored network with its new definition, and name the workloads, addresses and protections it loses."""
 
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping
-from dataclasses import dataclass
-from enum import Enum
+from enum import Enum, IntEnum
 from functools import cached_property
 from itertools import chain
-from typing import Any
 
+from ..._base.address_ranges import AddressRanges
 from ..._base.addresses import subnet_of, text_of
 from ..._base.errors import few
-from ..._ovn import marks
-from ..._ovn.rule_marks import mark_of
-from ..._ovn.rule_records import RuleRecord
+from ..._ovn.match.acl_terms import STOPS
+from ..._ovn.network.generated import router_filter_of
+from ..._ovn.network.names import internal_group_of
+from ..._ovn.network.records import OFF, WorkloadRecord
+from ..._ovn.network.rows import PORTS
+from ..._ovn.network.rule_marks import any_rule_of, mark_of, record_of
+from ..._ovn.network.rule_records import RuleRecord
+from ..._ovn.network.rule_text import rule_text
+from ..._ovn.network.stored import listeners_of
 from ..._ovn.values import listed
 from ..security_groups.text import Row
-from .address_ranges import AddressRanges
-from .changes.marked_rules import any_rule_of
-from .changes.phrases import rule_text
-from .choices import Choices
-from .compile import SiteFacts
-from .exposure import Exposure, Reach, reach_of
-from .filters import DROPPING_GROUPS
+from .compilation import Compilation
+from .excepted_listeners import closed_listeners
 from .guard import removed_workloads
-from .model import Balancer, DesiredNetwork, Subnet, Workload
-from .own import Own
-from .policies import is_generated
-from .raw import SourcedDocument
+from .model import Balancer, Subnet, Workload, segment_of
 from .refusal_changes import RefusalComparison
-from .rule_changes import replaced_rules, widenings
+from .rule_changes import widenings
 
-_DROPPING = ("drop", "reject")  # actions
+
+class Reach(IntEnum):
+    """How far a subnet is connected. Each level is more open than the one before."""
+
+    ISOLATED = 0
+    NONE = 1
+    NAT = 2
+    ROUTED = 3
 
 
 class Loss(Enum):
@@ -46,6 +50,7 @@ class Loss(Enum):
     OUTSIDE_ADDRESSES = "releases outside addresses"
     ADDRESSES = "takes addresses from workloads"
     LISTENERS = "closes ports of load balancers or forwards"
+    EXCEPTED = "closes load balancers or forwards that an existing rule excepts"
     INSIDE_PORTS = "changes the inside port of load balancers or forwards"
     BACKENDS = "takes all backends from load balancers"
     ROUTED = "takes the outside addresses from routed subnets"
@@ -68,24 +73,24 @@ class Loss(Enum):
     SEGMENTS = "moves subnets to another physical network or VLAN"
 
 
-@dataclass(frozen=True)
 class NetworkComparison:
-    """A network before a task (`own`, `exposure`), and after it.
+    """Finds the losses of one task.
 
     :param keeps_chassis: the task leaves the chassis of existing ports as they are.
     """
 
-    own: Own
-    exposure: Exposure
-    network: DesiredNetwork
-    choices: Choices
-    site: SiteFacts
-    rows: SourcedDocument
-    keeps_chassis: bool
+    def __init__(self, compiled: Compilation, keeps_chassis: bool) -> None:
+        self.stored = compiled.stored
+        self.holdings = compiled.holdings
+        self.network = compiled.network
+        self.choices = compiled.choices
+        self.site = compiled.site
+        self.rows = compiled.rows
+        self.keeps_chassis = keeps_chassis
 
     def losses(self) -> dict[Loss, list[str]]:
         """Return the names of all that the network loses."""
-        gone = set(removed_workloads(self.network, self.own))
+        gone = set(removed_workloads(self.network, self.holdings))
         closed, redirected = self._changed_listeners()
         reach = [*self._changed_reach()]
         opened = [f"{name} (from {old.name.lower()} to {new.name.lower()})" for name, old, new in reach if new > old]
@@ -96,11 +101,12 @@ class NetworkComparison:
             Loss.OUTSIDE_ADDRESSES: [*self._released("uplink"), *self._released("floating_ips")],
             Loss.ADDRESSES: self._released("workloads", except_of=gone),
             Loss.LISTENERS: closed,
+            Loss.EXCEPTED: self._newly_excepted_listeners(),
             Loss.INSIDE_PORTS: redirected,
             Loss.BACKENDS: self._emptied_balancers(),
             Loss.ROUTED: [name for name, old, _new in reach if old is Reach.ROUTED],
             Loss.ROUTES: self._removed_routes(),
-            Loss.PEERS: self.exposure.peers.keys() - self.network.peers.keys(),
+            Loss.PEERS: self.stored.peers.keys() - self.network.peers.keys(),
             Loss.DHCP: self._subnets_without_dhcp(),
             Loss.NAMES: self._removed_names(),
             Loss.GROUPS: self._emptied_groups(),
@@ -121,17 +127,17 @@ class NetworkComparison:
         return {loss: lost for loss, lost in losses.items() if lost}
 
     def _removed_subnets(self) -> Iterator[str]:
-        for name, cidrs in self.own.subnets.items():
+        for name, old in self.stored.subnets.items():
             if name not in self.network.subnets:
                 yield name
                 continue
             new = self.network.subnets[name].cidrs.values()
-            for cidr in filter(None, map(subnet_of, cidrs)):
+            for cidr in filter(None, map(subnet_of, old.cidr)):
                 if not any(other.has(cidr.first) and other.has(cidr.last) for other in new):
                     yield f"{cidr.text} of {name}"
 
     def _left_switch(self) -> Iterator[str]:
-        old = self.own.holdings.switch
+        old = self.holdings.switch
         physical = self.site.physical
         if old and physical is None:
             yield old
@@ -144,7 +150,7 @@ class NetworkComparison:
         for (kind, _name), addresses in self.choices.addresses.items():
             if kind == section:
                 kept.update(addresses)
-        for (kind, name), held in self.own.holdings.held.items():
+        for (kind, name), held in self.holdings.held.items():
             if kind != section or name in except_of:
                 continue
             for address in map(text_of, held.addresses):
@@ -156,32 +162,37 @@ class NetworkComparison:
 
         A listener is an address with a port. Names of load balancers and forwards do not count.
         """
-        new_backends = {}
+        new_ports = {}
         for row in self._new_rows("load_balancers"):
-            for vip, backends in (row.get("vips") or {}).items():
-                new_backends[vip, row.get("protocol") or "tcp"] = backends
+            new_ports.update({listener.endpoint: listener.backend_ports for listener in listeners_of(row)})
         closed = []
         redirected = []
-        for row in self.exposure.balancers:
-            protocol = row["protocol"] or "tcp"
-            for vip, backends in row["vips"].items():
-                listener = f"{vip}/{protocol} of {_name_in_options(row)}"
-                if (vip, protocol) not in new_backends:
-                    closed.append(listener)
-                elif _is_another_port(backends, new_backends[vip, protocol]):
-                    redirected.append(listener)
+        for old in self.stored.listeners:
+            ports = new_ports.get(old.endpoint)
+            if ports is None:
+                closed.append(f"{old.endpoint} of {old.name}")
+            elif ports and old.backend_ports and ports != old.backend_ports:
+                redirected.append(f"{old.endpoint} of {old.name}")
         return closed, redirected
 
+    def _newly_excepted_listeners(self) -> Iterator[str]:
+        """Find existing listeners that an unchanged rule has let through until now."""
+        existing = {listener.address for listener in self.stored.listeners}
+        known_rules = set(self.stored.rule_of_acl.values())
+        matches = [acl.values["match"] for acl in self.stored.rows.own("ACL") if acl.values["action"] in STOPS]
+        for rule, listener, ports, _workloads in closed_listeners(self.network, self.choices):
+            was_closed = any(listener.term(ports) in match for match in matches)
+            if not was_closed and listener.address in existing and record_of(rule.group, rule.written) in known_rules:
+                yield f"{listener.key} for group {rule.group}"
+
     def _emptied_balancers(self) -> Iterator[str]:
-        with_backends = [row for row in self.exposure.balancers if any(row["vips"].values())]
-        served = {row["external_ids"].get(marks.LOAD_BALANCER) for row in with_backends}
+        served = {name for name, old in self.stored.balancers.items() if old.backends}
         for balancer in self.network.balancers:
             if not balancer.backends and balancer.name in served:
                 yield balancer.name
 
     def _published_balancers(self) -> Iterator[str]:
-        internal_rows = [row for row in self.exposure.balancers if marks.SUBNET in row["external_ids"]]
-        internal = {row["external_ids"].get(marks.LOAD_BALANCER) for row in internal_rows}
+        internal = {name for name, old in self.stored.balancers.items() if old.subnet}
         for balancer in self.network.balancers:
             is_public = not balancer.is_forward and not isinstance(balancer.link, Subnet)
             if is_public and (balancer.name in internal or balancer.was in internal):
@@ -189,26 +200,30 @@ class NetworkComparison:
 
     def _removed_routes(self) -> Iterator[str]:
         kept = {subnet_of(str(route.get("ip_prefix"))) for route in self._new_below("logical_routers", "static_routes")}
-        to_peers = set(chain.from_iterable(peer.cidr for peer in self.exposure.peers.values()))
-        for prefix in self.exposure.routes - to_peers:
+        to_peers = set(chain.from_iterable(peer.cidr for peer in self.stored.peers.values()))
+        for prefix in self.stored.route_prefixes - to_peers:
             if subnet_of(prefix) not in kept and not prefix.endswith("/0"):
                 yield prefix
 
     def _subnets_without_dhcp(self) -> Iterator[str]:
         for name, subnet in self.network.subnets.items():
-            rows = {f"{self.network.row(name)}-ipv{version}" for version in (4, 6)}
-            if subnet.dhcp is None and rows & self.own.names["DHCP_Options"]:
+            old = self.stored.subnets.get(name)
+            if subnet.dhcp is None and old and old.dhcp != OFF:
                 yield name
 
     def _removed_names(self) -> set[str]:
-        removed = set(self.own.dns_names)
+        removed: set[str] = set()
+        for workload in self.stored.workloads.values():
+            removed.update(workload.names)
+        for balancer in self.stored.balancers.values():
+            removed.update(balancer.names)
         hosts: list[Workload | Balancer] = [*self.network.workloads.values(), *self.network.balancers]
         for host in hosts:
             removed -= {host.name.lower(), *host.names}
         return removed
 
     def _widened_links(self) -> Iterator[str]:
-        for name, old in self.exposure.peers.items():
+        for name, old in self.stored.peers.items():
             if name not in self.network.peers:
                 continue
             new = self.network.peers[name]
@@ -220,102 +235,94 @@ class NetworkComparison:
 
     @cached_property
     def _successors(self) -> dict[str, str]:
-        """Return the new port group of each security group that has one.
-
-        A new group with the same workloads is the old one with another name.
-        """
-        old = self.exposure.security_groups()
-        new = {}
-        for row in self._new_rows("port_groups"):
-            if marks.SECURITY_GROUP in (row.get("external_ids") or ()):
-                new[row["external_ids"][marks.SECURITY_GROUP]] = row
+        """The new name of each security group that remains. A new group with the same workloads is a renamed one."""
         by_members = {}
-        for group, row in new.items():
-            if group not in old:
-                by_members[frozenset(map(str, listed(row.get("ports"))))] = row["name"]
+        for group in sorted(self.network.rules.keys() - self.stored.groups.keys()):
+            by_members[frozenset(workload.port for workload in self.network.members(group))] = group
         successors = {}
-        for group, port_group in old.items():
-            members = frozenset(self.own.ports.get(uuid, "") for uuid in self.exposure.groups[port_group]["ports"])
-            if group in new:
-                successors[group] = port_group
-            elif members in by_members:
+        for group in self.stored.groups:
+            if group in self.network.rules:
+                successors[group] = group
+                continue
+            members = frozenset(old.port for old in self.stored.workloads.values() if group in old.groups)
+            if members in by_members:
                 successors[group] = by_members[members]
         return successors
 
     def _emptied_groups(self) -> Iterator[str]:
-        for group, port_group in self.exposure.security_groups().items():
-            if self.network.rules.get(group):  # a rule about an empty group has no ACL
-                continue
-            if self.exposure.rules_of(port_group) and not self._new_acls(self._successors.get(group, port_group)):
+        for group, old in self.stored.groups.items():
+            successor = self._successors.get(group, group)
+            if old.rules and not self.network.rules.get(successor) and not self._new_rules.get(group):
                 yield group
 
     def _renamed_ports(self) -> Iterator[str]:
-        for port, name in self.own.holdings.ports.items():
+        for port, name in self.holdings.ports.items():
             if name in self.network.workloads and self.network.workloads[name].port != port:
                 yield name
 
-    def _old_ports(self) -> Iterator[tuple[Workload, str]]:
-        """Return each workload that exists already, with the name of its port until now."""
-        port_of = {name: port for port, name in self.own.holdings.ports.items()}
+    @cached_property
+    def _existing_workloads(self) -> list[tuple[Workload, WorkloadRecord]]:
+        """Each workload that exists already, with its stored record."""
+        port_of = {name: port for port, name in self.holdings.ports.items()}
+        by_port = {old.port: old for old in self.stored.workloads.values()}
+        pairs = []
         for name, workload in self.network.workloads.items():
-            port = port_of.get(name) or port_of.get(workload.was or "") or workload.port
-            if port in self.own.holdings.ports:
-                yield workload, port
+            port = self.stored.rows.named(PORTS, port_of.get(name) or port_of.get(workload.was or "") or workload.port)
+            if port and port.name in self.holdings.ports:
+                pairs.append((workload, by_port.get(port.name) or self.stored.workload_of(port)))
+        return pairs
 
     def _unfiltered_workloads(self) -> Iterator[str]:
-        default_deny = self.exposure.groups.get(self.network.group("sg"), {})
-        filtered = {self.own.ports.get(uuid) for uuid in default_deny.get("ports", ())}
-        return (workload.name for workload, port in self._old_ports() if not workload.groups and port in filtered)
+        return (workload.name for workload, old in self._existing_workloads if old.groups and not workload.groups)
 
     def _unsecured_workloads(self) -> Iterator[str]:
-        for workload, port in self._old_ports():
-            if workload.permitted is None and port not in self.own.unsecured:
+        for workload, old in self._existing_workloads:
+            if workload.permitted is None and old.port_security != OFF:
                 yield workload.name
 
     def _unpinned_workloads(self) -> Iterator[str]:
-        if self.keeps_chassis or not self.exposure.pinned:
+        if self.keeps_chassis:
             return
         options = {port.get("name"): port.get("options") or {} for port in self._new_below("logical_switches", "ports")}
-        for workload, port in self._old_ports():
-            if port in self.exposure.pinned and "requested-chassis" not in options[workload.port]:
+        for workload, old in self._existing_workloads:
+            if old.chassis and "requested-chassis" not in options[workload.port]:
                 yield workload.name
 
+    @cached_property
+    def _new_rules(self) -> dict[str, set[RuleRecord]]:
+        """The rules in the new rows. Renamed groups have their old names here, so that rules can be compared."""
+        groups = {self.network.names.security_group(new): old for old, new in self._successors.items()}
+        groups.update(self.stored.security_groups)
+        rules = {}
+        for row in self._new_rows("port_groups"):
+            if row.get("name") in groups:
+                decoded = [any_rule_of(acl, row["name"], groups) for acl in listed(row.get("acls"))]
+                rules[groups[row["name"]]] = set(filter(None, decoded))
+        return rules
+
     def _widened_rules(self) -> Iterator[str]:
-        old = self.exposure.security_groups()
-        groups = {port_group: group for group, port_group in [*old.items(), *self._successors.items()]}
-        for group, port_group in self._successors.items():
-            old_acls = self.exposure.rules_of(old[group])
-            new_acls = self._new_acls(port_group)
-            removed = replaced_rules(old_acls, new_acls, old[group], groups)
-            for how in widenings(removed, replaced_rules(new_acls, old_acls, port_group, groups)):
+        for group, rules in self._new_rules.items():
+            for how in widenings(self.stored.groups[group].rules, rules):
                 yield f"{group} ({how})"
 
     @cached_property
     def _old_refusals(self) -> set[RuleRecord]:
-        rules = [any_rule_of(acl, "", {}) for acl in self.exposure.acls.values()]
-        return {rule for rule in rules if rule and rule.is_refusal}
-
-    def _new_name_of(self, group: str) -> str:
-        """Return the name that an existing security group has afterwards."""
-        successor = self._successors.get(group)
-        return next((name for name in self.network.rules if self.network.security_group(name) == successor), group)
+        return {rule for rule in self.stored.rule_of_acl.values() if rule.is_refusal}
 
     def _lost_refusals(self) -> Iterator[str]:
         comparison = RefusalComparison(self.network, self.choices)
         for rule in self._old_refusals:
-            if not comparison.is_kept(rule, [self._new_name_of(rule.group)]):
+            if not comparison.is_kept(rule, [self._successors.get(rule.group, rule.group)]):
                 yield f"{rule.group} ({rule_text(rule.without_remarks(), {})})"
 
     def _workloads_without_refusals(self) -> Iterator[str]:
         """Find the workloads that leave a group with a refusal, and have no other group with this refusal."""
         comparison = RefusalComparison(self.network, self.choices)
-        port_groups = self.exposure.security_groups()
         for rule in self._old_refusals:
-            if rule.group not in port_groups or rule.group not in self.network.rules:
+            if rule.group not in self.network.rules:
                 continue
-            members = {self.own.ports.get(uuid) for uuid in self.exposure.groups[port_groups[rule.group]]["ports"]}
-            for workload, port in self._old_ports():
-                leaves = port in members and rule.group not in workload.groups
+            for workload, old in self._existing_workloads:
+                leaves = rule.group in old.groups and rule.group not in workload.groups
                 if leaves and not comparison.is_kept(rule, workload.groups):
                     yield f"{workload.name} ({rule.group})"
 
@@ -328,37 +335,41 @@ class NetworkComparison:
             *self._new_below("logical_switches", "acls"),
             *self._new_below("logical_routers", "policies"),
         ]
-        kept = {_single_spaced(str(rule.get("match"))) for rule in rules if rule.get("action") in _DROPPING}
+        kept = {_single_spaced(str(rule.get("match"))) for rule in rules if rule.get("action") in STOPS}
         return [match for match in old_matches if _single_spaced(match) not in kept]
 
     def _raw_drop_matches(self) -> list[str]:
         """Return the matches of the existing ACLs and policies that drop, and that come from `document`."""
-        generated = {uuid for uuid, acl in self.exposure.acls.items() if mark_of(acl)}
-        for purpose in DROPPING_GROUPS:
-            generated.update(acl["_uuid"] for acl in self.exposure.rules_of(self.network.group(purpose)))
-        acls = [acl for uuid, acl in self.exposure.acls.items() if acl["action"] in _DROPPING and uuid not in generated]
-        policies = [policy for policy in self.exposure.dropping if not is_generated(self.network, policy["match"])]
-        return [rule["match"] for rule in acls + policies]
+        rules = []
+        for acl in self.stored.rows.own("ACL"):
+            is_internal = acl.parent and internal_group_of(self.stored.name, acl.parent.name)
+            if not is_internal and not mark_of(acl.values):
+                rules.append(acl.values)
+        for policy in self.stored.rows.own("Logical_Router_Policy"):
+            if not router_filter_of(self.stored.names, policy.values):
+                rules.append(policy.values)
+        return [rule["match"] for rule in rules if rule["action"] in STOPS]
 
     def _changed_reach(self) -> Iterator[tuple[str, Reach, Reach]]:
         """Return each address range whose connection changes, with the old and the new one.
 
         Without an uplink before and after, only isolation counts.
         """
-        keeps_uplink = self.own.holdings.switch is not None and self.network.uplink is not None
+        keeps_uplink = self.holdings.switch is not None and self.network.uplink is not None
         for name, subnet in self.network.subnets.items():
-            if subnet.segment or self.network.localnet(name) in self.exposure.segments:
+            stored = self.stored.subnets.get(name)
+            if stored is None or stored.physical or subnet.segment:
                 continue
             for version, cidr in subnet.cidrs.items():
-                if cidr.text in self.own.subnets.get(name, ()):
-                    old = self.exposure.reach(name, cidr.text)
-                    new = reach_of(subnet, version)
+                if cidr.text in stored.cidr:
+                    old = _reach(stored.isolated, self.stored.outside(cidr.text))
+                    new = _reach(subnet.isolated, subnet.outside[version])
                     if old is not new and (keeps_uplink or old is Reach.ISOLATED):
                         yield f"{cidr.text} of {name}", old, new
 
     def _moved_subnets(self) -> Iterator[str]:
         for name, subnet in self.network.subnets.items():
-            if name in self.own.subnets and self.exposure.segments.get(self.network.localnet(name)) != subnet.segment:
+            if name in self.stored.subnets and segment_of(self.stored.subnets[name]) != subnet.segment:
                 yield name
 
     def _new_rows(self, table: str) -> list[Row]:
@@ -368,25 +379,9 @@ class NetworkComparison:
         for parent in self._new_rows(table):
             yield from listed(parent.get(option))
 
-    def _new_acls(self, port_group: str) -> list[Row]:
-        acls = []
-        for row in self._new_rows("port_groups"):
-            if row.get("name") == port_group:
-                acls += listed(row.get("acls"))
-        return acls
 
-
-def _name_in_options(balancer: Row) -> str:
-    """Return the name of an existing load balancer, or that of the workload whose forwards it is."""
-    ids = balancer["external_ids"]
-    return str(ids.get(marks.LOAD_BALANCER) or ids.get(marks.WORKLOAD) or balancer["name"])
-
-
-def _is_another_port(old_backends: str, new_backends: Any) -> bool:
-    """Whether two values of `vips` both have backends, with different ports."""
-    if not old_backends or not new_backends:
-        return False
-    return old_backends.rpartition(":")[2] != str(new_backends).rpartition(":")[2]
+def _reach(is_isolated: bool, outside: str) -> Reach:
+    return Reach.ISOLATED if is_isolated else Reach[outside.upper()]
 
 
 def _single_spaced(match: str) -> str:

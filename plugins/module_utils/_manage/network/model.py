@@ -8,40 +8,17 @@ Addresses are the numbers of `number_of`, and `version` is 4 or 6.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any, NamedTuple, Optional
 
-from ..._base.addresses import IPV6, SubnetRange
-from ..security_groups.text import port_group_name
+from ..._base.address_ranges import AddressRanges
+from ..._base.addresses import SubnetRange
+from ..._ovn.network.names import RowNames
+from ..._ovn.network.records import SubnetRecord, UnmatchedRecord
 
 IPV6_MTU = 1280  # the smallest one
-
-
-def version_of(address: int) -> int:
-    """Return the IP version of an address."""
-    return 6 if address >= IPV6 else 4
-
-
-def version_of_text(address: str) -> int:
-    """Return the IP version of an address or subnet that is written as text."""
-    return 6 if ":" in address else 4
-
-
-def group_name(network: str, purpose: str) -> str:
-    """Return the name of a port group or address set of a network. In a match, it cannot begin with a digit."""
-    return re.sub(r"^(?=\d)", "_", f"{port_group_name(network)}_{purpose}")
-
-
-def security_group_name(network: str, group: str) -> str:
-    """Return the name of the port group of a security group."""
-    return group_name(network, f"sg_{port_group_name(group)}")
-
-
-def names_for_peer(network: str, peer: str) -> str:
-    """Return the name of the DNS row that a network offers to a peer."""
-    return f"{network}-for-peer:{peer}"
 
 
 class Segment(NamedTuple):
@@ -49,6 +26,13 @@ class Segment(NamedTuple):
 
     network: str
     vlan: Optional[int]
+
+
+def segment_of(subnet: Optional[SubnetRecord]) -> Optional[Segment]:
+    """Return the physical network of a stored subnet, if it has one."""
+    if subnet is None or not subnet.physical:
+        return None
+    return Segment(subnet.physical, subnet.vlan or None)
 
 
 @dataclass(frozen=True)
@@ -68,13 +52,22 @@ class Link:
     dns: list[int]
     segment: Optional[Segment]
 
+    @cached_property
+    def in_ranges(self) -> AddressRanges:
+        """The addresses in `ranges`, for quick lookups."""
+        return AddressRanges.of_cidrs(self.ranges)
+
 
 @dataclass(frozen=True)
 class Uplink(Link):
-    """The connection of the router to a physical network."""
+    """The connection of the router to a physical network.
+
+    :param needs_dns: false if the user wrote an empty list of servers.
+    """
 
     pinned: list[int]
     chassis: Optional[list[str]]
+    needs_dns: bool
     mtu: int
 
 
@@ -85,9 +78,9 @@ class Dhcp(NamedTuple):
     :param boot: the options for a network boot, as OVN writes them.
     """
 
-    has_default_route: bool = True
-    lease_time: int = 3600
-    boot: tuple[tuple[str, str], ...] = ()
+    has_default_route: bool
+    lease_time: int
+    boot: tuple[tuple[str, str], ...]
 
 
 @dataclass(frozen=True)
@@ -146,6 +139,11 @@ class Workload(NamedTuple):
     routes: list[SubnetRange]
     names: list[str]
 
+    @property
+    def shared_addresses(self) -> list[str]:
+        """The single addresses in its `port_security`, as for VRRP."""
+        return [word for word in self.permitted or () if "/" not in word]
+
 
 class Balancer(NamedTuple):
     """A load balancer, or the forwarded ports of a workload for one protocol.
@@ -193,7 +191,7 @@ class PeerGroup(NamedTuple):
     @property
     def port_group(self) -> str:
         """The name of its row."""
-        return security_group_name(self.peer, self.group)
+        return RowNames(self.peer).security_group(self.group)
 
 
 class Remote(NamedTuple):
@@ -206,6 +204,10 @@ class Remote(NamedTuple):
     workloads: list[str]
     peer_groups: list[PeerGroup]
     internet: bool
+
+    def lists(self, address: str) -> bool:
+        """Whether the user wrote exactly this address, and not only a subnet that contains it."""
+        return f"{address}/{128 if ':' in address else 32}" in self.plain
 
     @property
     def is_plain(self) -> bool:
@@ -252,22 +254,22 @@ class Rule(NamedTuple):
         """The groups of peers in `from` or `to`."""
         return self.remote.peer_groups if self.remote else []
 
+    @property
+    def has_address_set(self) -> bool:
+        """Whether `from` or `to` names an address set that OVN resolves, and this network does not."""
+        words = self.remote.plain if self.remote else []
+        return any(isinstance(word, Mapping) and "address_set" in word for word in words)
+
+    @property
+    def remote_key(self) -> str:
+        """The key that names the other end."""
+        return "from" if self.is_ingress else "to"
+
     def plain_part(self) -> dict[str, Any]:
         """Return the rule for the filter `security_groups`, with only those addresses that this filter knows."""
         if self.remote is None or not self.remote.plain:
             return dict(self.options)
-        return {**self.options, "from" if self.is_ingress else "to": self.remote.plain}
-
-
-class Unmatched(NamedTuple):
-    """What happens to the packets of filtered workloads that no rule allows.
-
-    :param rate: the lines that a chassis logs in a second, for these packets and for each refusal.
-    """
-
-    action: str = "drop"
-    log: bool = False
-    rate: int = 20
+        return {**self.options, self.remote_key: self.remote.plain}
 
 
 @dataclass(frozen=True)
@@ -286,7 +288,7 @@ class DesiredNetwork:
     workloads: dict[str, Workload]
     balancers: list[Balancer]
     rules: dict[str, list[Rule]]
-    unmatched: Unmatched
+    unmatched: UnmatchedRecord
     peers: dict[str, Peer]
     document: dict[str, Any]
     saved: dict[tuple[str, str], list[str]]
@@ -304,26 +306,7 @@ class DesiredNetwork:
         """Return the workloads of a security group."""
         return [workload for workload in self.workloads.values() if group in workload.groups]
 
-    def row(self, name: str) -> str:
-        """Return the name of the switch of a subnet, or that of a load balancer."""
-        return f"{self.name}-{name}"
-
-    def router_port(self, link: str) -> str:
-        """Return the name of the router's port in a subnet, or in the `uplink`."""
-        return f"{self.name}-to-{link}"
-
-    def peer_port(self, link: str) -> str:
-        """Return the name of the switch port at the other end of `router_port`."""
-        return f"{self.row(link)}-router"
-
-    def localnet(self, subnet: str) -> str:
-        """Return the name of the localnet port of a physical subnet."""
-        return f"{self.row(subnet)}-localnet"
-
-    def group(self, purpose: str) -> str:
-        """Return the name of a port group or address set."""
-        return group_name(self.name, purpose)
-
-    def security_group(self, group: str) -> str:
-        """Return the name of the port group of a security group."""
-        return security_group_name(self.name, group)
+    @property
+    def names(self) -> RowNames:
+        """The names of the network's rows."""
+        return RowNames(self.name)

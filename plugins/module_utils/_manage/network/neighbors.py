@@ -11,20 +11,20 @@ from typing import Optional
 from ..._base.addresses import SubnetRange, subnet_of
 from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn import marks
-from ..._ovn.southbound.read import native_rows, with_external_id
-from ..._ovn.tables.columns import OWNER_KEY
+from ..._ovn.network.read import read_stored_network
+from ..._ovn.network.row_marks import SubnetMarks, subnet_marks
+from ..._ovn.network.rows import SWITCHES
+from ..._ovn.network.stored import StoredNetwork
+from ..._ovn.southbound.read import native_rows
 from .compile import Physical
-from .exposure import Exposure, Reach, read_exposure
-from .model import DesiredNetwork
+from .model import DesiredNetwork, segment_of
 from .others import Others
-from .own import ROUTERS, SWITCHES, Own
 
 
-def shared_segments(network: DesiredNetwork, exposure: Exposure, others: Others) -> Iterator[str]:
+def shared_segments(network: DesiredNetwork, stored: StoredNetwork, others: Others) -> Iterator[str]:
     """Warn about a subnet that joins a physical network in which other networks have workloads."""
     for name, subnet in network.subnets.items():
-        if subnet.segment and exposure.segments.get(network.localnet(name)) != subnet.segment:
+        if subnet.segment and segment_of(stored.subnets.get(name)) != subnet.segment:
             neighbors = others.physical_subnets(subnet.segment)
             if neighbors:
                 yield (
@@ -35,17 +35,17 @@ def shared_segments(network: DesiredNetwork, exposure: Exposure, others: Others)
 
 
 def routed_twice(
-    client: Client, network: DesiredNetwork, physical: Optional[Physical], own: Own, exposure: Exposure
+    client: Client, network: DesiredNetwork, physical: Optional[Physical], stored: StoredNetwork
 ) -> Iterator[str]:
     """Warn about a subnet that becomes routed, if another network has routed addresses of it at the same switch."""
     if physical is None:
         return
+    keeps_switch = stored.uplink is not None and stored.uplink.switch == physical.switch
     for name, subnet in network.subnets.items():
         for version, cidr in subnet.cidrs.items():
             if subnet.outside[version] != "routed":
                 continue
-            exists = own.holdings.switch == physical.switch and cidr.text in own.subnets.get(name, ())
-            if exists and exposure.reach(name, cidr.text) is Reach.ROUTED:
+            if keeps_switch and stored.routed_cidrs.get(cidr.text) == name:
                 continue
             for other, text in _routed_beside(client, network.name, physical.switch, cidr):
                 yield (
@@ -56,16 +56,18 @@ def routed_twice(
 
 def _routed_beside(client: Client, network: str, switch: str, cidr: SubnetRange) -> Iterator[tuple[str, str]]:
     """Return the other networks at a switch with a routed subnet that overlaps `cidr`, each with this subnet."""
-    at_switch = with_external_id(Select(ROUTERS, (), ("name",)), marks.UPLINK, switch)
-    routers, switches = native_rows(client, at_switch, Select(SWITCHES, (), ("name", "external_ids")))
-    neighbors = {router["name"] for router in routers} - {network}
+    (switches,) = native_rows(client, Select(SWITCHES, (), ("external_ids",)))
     for row in switches:
-        ids = row["external_ids"]
-        if ids.get(OWNER_KEY) not in neighbors or marks.SUBNET not in ids:
+        subnet = subnet_marks(row["external_ids"])
+        if subnet is None or subnet.network == network:
             continue
-        for other in filter(None, map(subnet_of, ids.get(marks.CIDR, "").split())):
-            if other.overlaps(cidr):
-                exposure = read_exposure(client, ids[OWNER_KEY])
-                is_physical = f"{row['name']}-localnet" in exposure.segments
-                if not is_physical and exposure.reach(ids[marks.SUBNET], other.text) is Reach.ROUTED:
-                    yield ids[OWNER_KEY], other.text
+        for other in filter(None, map(subnet_of, subnet.cidrs)):
+            if other.overlaps(cidr) and _is_routed_at(client, switch, subnet, other.text):
+                yield subnet.network, other.text
+
+
+def _is_routed_at(client: Client, switch: str, subnet: SubnetMarks, cidr: str) -> bool:
+    neighbor = read_stored_network(client, subnet.network, with_workloads=False)
+    if neighbor.uplink is None or neighbor.uplink.switch != switch:
+        return False
+    return neighbor.routed_cidrs.get(cidr) == subnet.name

@@ -3,36 +3,35 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read and check the options of a network, without a database. Pure.
 
-A key goes through three files on its way to the database:
+A key takes four steps on its way to the database:
 
-1. It is listed and read with an `OptionReader`: here at the top level, in `links` for the uplink and the subnets, in
-   `workloads` for workloads and load balancers, and in `rules` and `peers`. `values` reads names and addresses.
-2. Its value is a field of a class in `model`.
-3. `compile` turns this field into columns of rows.
+1. `keys` declares it.
+2. An `OptionReader` reads it: here at the top level, in `links` for the uplink and the subnets, in `workloads` for
+   workloads and load balancers, and in `rules` and `peers`.
+3. Its value is a field of a class in `model`.
+4. `compile` turns this field into columns of rows.
 """
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable, Mapping
 from functools import partial
 from typing import Any, Optional
 
 from ..._ovn.name_ranges import has_range
-from ..._ovn.values import InvalidPolicy, excerpt, expect, listed, mapping, text
+from ..._ovn.network.records import UnmatchedRecord
+from ..._ovn.values import InvalidPolicy, listed, mapping, text
 from . import values
 from .entry import NamedEntry, OptionMistakes, OptionReader, named_entries, readable
+from .keys import NetworkKeys, SavedKeys
 from .links import check_overlaps, read_subnet, read_uplink
-from .model import Balancer, DesiredNetwork, Link, Subnet, Unmatched, Uplink, Workload
+from .model import Balancer, DesiredNetwork, Link, Subnet, Uplink, Workload
 from .peers import check_destinations, read_peer
 from .rules import RuleNames, read_rules, read_unmatched
 from .workloads import Surroundings, one_of_range, read_balancer, read_workload
 
 _SECTIONS = ("subnets", "security_groups", "workloads", "load_balancers", "peers")  # the keys with entries by name
-KEYS = ("name", "port_prefix", "uplink", *_SECTIONS, "unmatched", "document", "addresses")
-# the keys of the option and the result `addresses`
-SAVED = ("uplink", "subnets", "workloads", "floating_ips", "load_balancers")
-_PORT_PREFIX = re.compile(r"([A-Za-z0-9][A-Za-z0-9_.-]{0,62})?")
+KEYS = tuple(NetworkKeys.by_name)
 
 
 def is_network(document: Any) -> bool:
@@ -53,11 +52,11 @@ def read_network(given: Mapping[str, Any]) -> DesiredNetwork:
 
 def _network(given: Mapping[str, Any]) -> DesiredNetwork:
     mistakes = OptionMistakes()
-    top = OptionReader(given, KEYS, "", mistakes)
+    top = OptionReader(given, NetworkKeys, "", mistakes)
     sections = _sections(given, top)
-    name = top.read("name", values.name) or "unnamed"
+    name = top.get(NetworkKeys.name) or "unnamed"
     groups = {group: entry.options for group, entry in sections["security_groups"].items()}
-    document = top.read("document", mapping) or {}
+    document = top.get(NetworkKeys.document) or {}
 
     has_uplink = bool(top.raw("uplink"))
     uplink = mistakes.attempt(read_uplink, given["uplink"], mistakes) if has_uplink else None
@@ -70,9 +69,9 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
 
     known = RuleNames(groups, subnets, sections["workloads"], sections["peers"], document)
     rules = read_rules(groups, name, known, mistakes)
-    unmatched = top.read("unmatched", partial(read_unmatched, mistakes))
+    unmatched = top.read(NetworkKeys.unmatched, partial(read_unmatched, mistakes))
 
-    port_prefix = top.read("port_prefix", _port_prefix) or ""
+    port_prefix = top.get(NetworkKeys.port_prefix) or ""
     surroundings = Surroundings(has_uplink, uplink, subnets, groups, port_prefix, mistakes)
     workloads, balancers = _workloads(sections["workloads"], surroundings)
     for key, entry in sections["load_balancers"].items():
@@ -87,7 +86,7 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
             peers[key] = peer
     mistakes.attempt(check_destinations, links, valid_workloads, peers.values())
 
-    saved = top.read("addresses", lambda addresses, _place: _saved(addresses, mistakes))
+    saved = top.read(NetworkKeys.addresses, lambda addresses, _place: _saved(addresses, mistakes))
     mistakes.raise_if_any()
     return DesiredNetwork(
         name=name,
@@ -96,12 +95,12 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
         workloads={key: readable(workload) for key, workload in workloads.items()},
         balancers=balancers,
         rules=rules,
-        unmatched=unmatched or Unmatched(),
+        unmatched=unmatched or UnmatchedRecord(),
         peers=peers,
         document=dict(document),
         saved=saved or {},
         keys=frozenset(given),
-        warnings=mistakes.warnings,
+        warnings=list(dict.fromkeys(mistakes.warnings)),
     )
 
 
@@ -116,17 +115,10 @@ def _sections(given: Mapping[str, Any], top: OptionReader) -> dict[str, dict[str
             nothing = '""' if key == "port_prefix" else "{}"
             remedy = f"restore the rest, or write {nothing} for none"
             mistakes.add(key, "has no value, as in a file that was cut off", remedy)
-    sections = {key: top.read(key, lambda entries, place: named_entries(entries, place, mistakes)) for key in _SECTIONS}
+    sections = {key: top.read(NetworkKeys.by_name[key], partial(named_entries, mistakes=mistakes)) for key in _SECTIONS}
     if any(key in given and sections[key] is None for key in _SECTIONS):
         mistakes.raise_if_any()
     return {key: entries or {} for key, entries in sections.items()}
-
-
-def _port_prefix(given: Any, place: str) -> str:
-    prefix = text(given, place)
-    remedy = "use letters, digits, hyphens, underscores and dots, as in red-"
-    expect(bool(_PORT_PREFIX.fullmatch(prefix)), place, f"{excerpt(given)} cannot begin a name", remedy)
-    return prefix
 
 
 def _links(uplink: Optional[Uplink], subnets: Iterable[Subnet]) -> list[Link]:
@@ -176,9 +168,9 @@ def _check_dns_names(workloads: Iterable[Workload], balancers: Iterable[Balancer
 
 
 def _saved(given: Any, mistakes: OptionMistakes) -> dict[tuple[str, str], list[str]]:
-    entry = OptionReader(given, SAVED, "addresses", mistakes)
+    entry = OptionReader(given, SavedKeys, "addresses", mistakes)
     saved = {}
-    for kind in filter(entry.has, SAVED):
+    for kind in filter(entry.has, SavedKeys.by_name):
         by_name: Mapping[Any, Any] = {"": entry.raw(kind)}  # the uplink has no name
         if kind != "uplink":
             by_name = mapping(entry.raw(kind), entry.place_of(kind))

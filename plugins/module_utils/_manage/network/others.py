@@ -15,16 +15,19 @@ from typing import Any, NamedTuple, Optional
 from ..._base.addresses import host, parse_numbers
 from ..._base.errors import Conflict
 from ..._base.ovsdb.client import Client, Select, guard
-from ..._ovn import marks
+from ..._ovn.marks import CLUSTER_OWNER
+from ..._ovn.network.row_marks import has_shared_mark, subnet_marks
+from ..._ovn.network.rows import PORTS, ROUTERS, SWITCHES, marked_by
+from ..._ovn.network.stored import StoredNetwork
+from ..._ovn.routes import RouterRows
 from ..._ovn.southbound.read import Row, native_of, native_rows, of_uuid, rows_of
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.priorities import GatewayMember
+from ..._ovn.values import listed
 from ..rows.operations import Operation
 from .choices import AddressSpace
 from .compile import Physical
 from .model import DesiredNetwork, Segment
-from .own import PORTS, ROUTERS, SWITCHES, Own, marked_by
-from .routes import RouterRows
 
 _LOCALNET = ("_uuid", "name", "options", "tag_request", "tag", "external_ids")
 _GATEWAY = ("_uuid", "chassis_name", "priority", "external_ids")
@@ -36,6 +39,14 @@ _ROUTER_PORT = Select(
     "Logical_Router_Port", (), ("name", "networks", "gateway_chassis", "ha_chassis_group", "external_ids")
 )
 _ROUTE = Select("Logical_Router_Static_Route", (), ("ip_prefix", "nexthop", "output_port", "policy", "external_ids"))
+
+
+# The column with the addresses of each kind of row in a router.
+_IN_ROUTER = {
+    "nat": Select("NAT", (), ("external_ip",)),
+    "ports": Select("Logical_Router_Port", (), ("networks",)),
+    "static_routes": Select("Logical_Router_Static_Route", (), ("nexthop",)),
+}
 
 
 class _Exit(NamedTuple):
@@ -51,24 +62,26 @@ class Others:
     With `guards`, a transaction fails if one of the addresses that were read has changed, or if one was added.
     """
 
-    def __init__(self, client: Client, network: DesiredNetwork, own: Own) -> None:
+    def __init__(self, client: Client, network: DesiredNetwork, stored: StoredNetwork) -> None:
         self._client = client
         self._network = network
-        self._own = own
+        self._stored = stored
         self._physical: Optional[Physical] = None
         self.guards: list[Operation] = []
 
     def physical(self, segment: Segment) -> Physical:
         """Return the switch for an uplink: its present one, one that leads to its physical network, or a new one."""
-        name = segment.network if segment.vlan is None else f"{segment.network}-{segment.vlan}"
+        name = _switch_name(segment)
         candidates = []
         for candidate in self._exits(segment):
-            if marks.SUBNET not in candidate.switch["external_ids"] and not self._is_own(candidate.switch):
+            if not subnet_marks(candidate.switch["external_ids"]) and not self._is_own(candidate.switch):
                 candidates.append(candidate)
+
+        present = self._stored.uplink.switch if self._stored.uplink else None
 
         def preference(candidate: _Exit) -> tuple[bool, bool, str]:
             its_name = candidate.switch["name"]
-            return its_name != self._own.holdings.switch, its_name != name, its_name
+            return its_name != present, its_name != name, its_name
 
         self._physical = _physical_of(min(candidates, key=preference)) if candidates else self._named(name, segment)
         return self._physical
@@ -82,10 +95,12 @@ class Others:
         switch = switches[0]
         (localnets,) = native_rows(self._client, Select(PORTS, (("type", "==", "localnet"),), _LOCALNET))
         localnet = next((port for port in localnets if port["_uuid"] in switch["ports"]), None)
+        if self._is_namesake(switch, localnet, segment):
+            return self._named(f"uplink:{name}", segment)
         if self._is_own(switch):
             problem = f'the switch "{name}" belongs to this owner, but networks share it'
             remedy = "apply it with another owner, or remove it"
-        elif marks.SHARED in switch["external_ids"]:  # its localnet port is repaired
+        elif has_shared_mark(switch["external_ids"]):  # its localnet port is repaired
             port = localnet["name"] if localnet else f"{name}-localnet"
             return Physical(name, port if _is_shared(switch) else None, segment)
         elif localnet and segment.vlan in (None, _vlan(localnet)):
@@ -94,6 +109,19 @@ class Others:
             problem = f'the switch "{name}" has no localnet port for this physical network'
             remedy = "add one, or rename the switch"
         raise Conflict(problem, option="uplink.network", remedy=remedy, table=SWITCHES, object=name)
+
+    def _is_namesake(self, switch: Row, localnet: Optional[Row], segment: Segment) -> bool:
+        """Whether a switch has the name for a physical network only by chance.
+
+        VLAN 100 of `public`, the physical network `public-100` and the subnet `100` of a network `public` are alike.
+        """
+        if localnet is None:
+            return subnet_marks(switch["external_ids"]) is not None
+        its_segment = _physical_of(_Exit(switch, localnet)).segment
+        if subnet_marks(switch["external_ids"]):
+            is_in_use = self._stored.uplink is not None and self._stored.uplink.switch == switch["name"]
+            return not is_in_use or its_segment != segment
+        return its_segment != segment and _switch_name(its_segment) == _switch_name(segment)
 
     def _exits(self, segment: Segment) -> list[_Exit]:
         """Return the switches that lead to a physical network."""
@@ -120,7 +148,7 @@ class Others:
 
         def foreign(select: Select, column: str) -> list[Row]:
             rows = rows_of(self._client, select, _referred(routers, column))
-            return [row for row in rows if row["external_ids"].get(OWNER_KEY) not in (name, marks.CLUSTER_OWNER)]
+            return [row for row in rows if row["external_ids"].get(OWNER_KEY) not in (name, CLUSTER_OWNER)]
 
         ports = sorted(foreign(_ROUTER_PORT, "ports"), key=lambda port: str(port["name"]))
         return RouterRows(ports, foreign(_ROUTE, "static_routes"))
@@ -129,7 +157,7 @@ class Others:
         """Return the other networks that have a subnet in a physical network."""
         networks = set()
         for switch, _localnet in self._exits(segment):
-            if marks.SUBNET in switch["external_ids"] and not self._is_own(switch):
+            if subnet_marks(switch["external_ids"]) and not self._is_own(switch):
                 networks.add(switch["external_ids"].get(OWNER_KEY, switch["name"]))
         return sorted(networks)
 
@@ -145,7 +173,7 @@ class Others:
         """Return the addresses of others in a subnet or physical network, each with its holder."""
         names = sorted(self._switches_of(space))
         switches = self._read(*(Select(SWITCHES, (("name", "==", name),), ("ports",)) for name in names))
-        ports = self._rows(_PORT, _referred(switches, "ports") - self._own.ports.keys())
+        ports = self._rows(_PORT, _referred(switches, "ports") - self._stored.rows.by_uuid.keys())
         texts = []
         for port in ports:
             texts += [(text, _holder("port", port)) for text in _addresses(port)]
@@ -156,10 +184,22 @@ class Others:
             holders.update(dict.fromkeys(addresses, holder))
         return holders
 
+    def used_in_network(self) -> set[int]:
+        """Return the addresses in the rows that others have added to the network's routers and switches."""
+        own = marked_by(self._network.name)
+        balancing = ("load_balancer", "load_balancer_group")
+        routers = self._read(Select(ROUTERS, own, (*balancing, *_IN_ROUTER)))
+        switches = self._read(Select(SWITCHES, own, balancing))
+        texts = [text for text, _holder_name in self._of_balancers([*routers, *switches], self._stored.rows.by_uuid)]
+        for column, select in _IN_ROUTER.items():
+            for row in self._rows(select, _referred(routers, column).difference(self._stored.rows.by_uuid)):
+                texts += listed(row[select.columns[0]])
+        return set(parse_numbers(" ".join(texts))[1])
+
     def _switches_of(self, space: AddressSpace) -> set[str]:
         """Return the names of the switches in a subnet or physical network."""
         if isinstance(space, str):
-            return {self._network.row(space)}
+            return {self._network.names.switch(space)}
         if self._physical and self._network.uplink and self._network.uplink.segment == space:
             return {self._physical.switch, *(switch["name"] for switch, _port in self._exits(self._physical.segment))}
         return {switch["name"] for switch, _port in self._exits(space)}
@@ -185,10 +225,10 @@ class Others:
         for nat in self._rows(Select("NAT", (), ("_uuid", "external_ip")), holders):
             yield nat["external_ip"], holders[nat["_uuid"]]
 
-    def _of_balancers(self, routers: list[Row]) -> Iterator[tuple[str, str]]:
+    def _of_balancers(self, routers: list[Row], ignored: Iterable[str] = ()) -> Iterator[tuple[str, str]]:
         group_uuids = _referred(routers, "load_balancer_group")
         groups = self._rows(Select("Load_Balancer_Group", (), ("load_balancer",)), group_uuids)
-        uuids = _referred([*routers, *groups], "load_balancer")
+        uuids = _referred([*routers, *groups], "load_balancer").difference(ignored)
         for balancer in self._rows(Select("Load_Balancer", (), ("name", "vips", "external_ids")), uuids):
             yield " ".join(map(host, balancer["vips"])), _holder("load balancer", balancer)
 
@@ -204,13 +244,17 @@ class Others:
         return rows
 
 
+def _switch_name(segment: Segment) -> str:
+    return segment.network if segment.vlan is None else f"{segment.network}-{segment.vlan}"
+
+
 def _referred(rows: list[Row], column: str) -> set[str]:
     """Return the uuids in one column of some rows."""
     return set(chain.from_iterable(row[column] for row in rows))
 
 
 def _is_shared(switch: Row) -> bool:
-    return marks.SHARED in switch["external_ids"] and OWNER_KEY not in switch["external_ids"]
+    return has_shared_mark(switch["external_ids"]) and OWNER_KEY not in switch["external_ids"]
 
 
 def _physical_of(existing: _Exit) -> Physical:

@@ -13,43 +13,48 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple, Optional
 
-from ..._base.addresses import SubnetRange, link_local, text_of
+from ..._base.addresses import SubnetRange, link_local, text_of, version_of
 from ..._ovn import marks
-from ..._ovn.peer_consents import peer_link
+from ..._ovn.network.names import RowNames
+from ..._ovn.network.peer_consents import PeerConsent
+from ..._ovn.network.stored import StoredNetwork
 from ..security_groups.text import Row
 from .choices import Choices, mac_of
 from .dns import records_for_peer
-from .model import Balancer, DesiredNetwork, Peer, Subnet, names_for_peer, version_of
+from .model import Balancer, DesiredNetwork, Peer, Subnet
 from .raw import SourcedDocument
 
 LINK_SIZE = 4  # addresses
 
 
 class PeerSide(NamedTuple):
-    """What a peer has written for this network.
+    """A peer that has consented to the link. Its `network` was read without the workloads."""
 
-    :param cidrs: the addresses that it lets this network use.
-    :param subnets: those that it lets the link carry, by the name of their switch.
-    :param wanted: the load balancers of this network that it wants to use.
-    :param offered: its own that this network may use.
-    :param groups: all its security groups.
-    :param balancers: the names of all its rows for load balancers and forwards.
-    """
+    network: StoredNetwork
+    consent: PeerConsent
 
-    cidrs: list[SubnetRange]
-    subnets: dict[str, list[SubnetRange]]
-    wanted: list[str]
-    offered: list[str]
-    groups: set[str]
-    balancers: set[str]
-    has_names: bool
+    @property
+    def subnets(self) -> list[str]:
+        """The names of its subnets that the link carries."""
+        return sorted(self.network.subnets.keys() & self.consent.subnets)
 
-    def carried_cidrs(self) -> list[SubnetRange]:
-        """Return the addresses of all its `subnets`."""
-        cidrs = []
-        for of_subnet in self.subnets.values():
-            cidrs += of_subnet
+    @property
+    def switches(self) -> list[str]:
+        """The switches of these subnets."""
+        return [self.network.names.switch(name) for name in self.subnets]
+
+    @property
+    def carried_cidrs(self) -> list[str]:
+        """The addresses of these subnets."""
+        cidrs: list[str] = []
+        for name in self.subnets:
+            cidrs += self.network.subnets[name].cidr
         return cidrs
+
+    @property
+    def offered(self) -> list[str]:
+        """Its load balancers that this network may use."""
+        return [name for name in self.consent.offered if name in self.network.balancers]
 
 
 class PeerLink(NamedTuple):
@@ -80,13 +85,13 @@ def add_peers(
         router["ports"].append(rows.of(peer.key, _port(network, peer, link, offered)))
         routes = [rows.of(peer.key, _route(network, peer, link, cidr)) for cidr in peer.cidrs]
         router.setdefault("static_routes", []).extend(routes)
-        names: Row = {"name": names_for_peer(network.name, name), "switches": []}
+        names: Row = {"name": network.names.peer_dns(name), "switches": []}
         names["records"] = records_for_peer(network, choices, peer, offered)
         if dns_options:
             names["options"] = dict(dns_options)
         rows.add("dns", peer.key, names)
         if link.other_side:
-            names["switches"] += link.other_side.subnets
+            names["switches"] += link.other_side.switches
             _offer_balancers(rows, network, offered, link.other_side)
             _use_rows_of_peer(rows, network, peer, link.other_side)
 
@@ -122,10 +127,10 @@ def _port(network: DesiredNetwork, peer: Peer, link: PeerLink, offered: list[Bal
     if offered:
         ids[marks.OFFERED] = " ".join(balancer.name for balancer in offered)
     return {
-        "name": peer_link(network.name, peer.name),
+        "name": network.names.peer_link(peer.name),
         "mac": _mac(network.name, peer.name),
         "networks": [f"{_address(link.first_address, network.name, peer.name)}/30"],
-        "peer": peer_link(peer.name, network.name),
+        "peer": RowNames(peer.name).peer_link(network.name),
         "external_ids": ids,
     }
 
@@ -136,25 +141,26 @@ def _route(network: DesiredNetwork, peer: Peer, link: PeerLink, cidr: SubnetRang
         next_hop = _address(link.first_address, peer.name, network.name)
     else:
         next_hop = link_local(_mac(peer.name, network.name))
-    return {"ip_prefix": cidr.text, "nexthop": next_hop, "output_port": peer_link(network.name, peer.name)}
+    return {"ip_prefix": cidr.text, "nexthop": next_hop, "output_port": network.names.peer_link(peer.name)}
 
 
 def _offer_balancers(rows: SourcedDocument, network: DesiredNetwork, offered: list[Balancer], side: PeerSide) -> None:
     """Put own load balancers into the switches of a peer. Only the switch of the client translates the replies."""
-    names = {network.row(balancer.name) for balancer in offered if balancer.name in side.wanted}
+    names = {network.names.balancer(balancer.name) for balancer in offered if balancer.name in side.consent.wanted}
     for row in rows.document.get("load_balancers", ()):
         if row["name"] in names:
-            row["switches"] = [*row["switches"], *side.subnets]
+            row["switches"] = [*row["switches"], *side.switches]
 
 
 def _use_rows_of_peer(rows: SourcedDocument, network: DesiredNetwork, peer: Peer, side: PeerSide) -> None:
     """Put the names and load balancers of a peer into the switches that its link carries."""
-    carried = {network.row(subnet.name) for subnet in peer.subnets}
-    balancers = [f"{peer.name}-{name}" for name in peer.balancers if name in side.offered]
+    carried = {network.names.switch(subnet.name) for subnet in peer.subnets}
+    dns_row = side.network.names.peer_dns(network.name)
+    balancers = [side.network.names.balancer(name) for name in peer.balancers if name in side.offered]
     for switch in rows.document["logical_switches"]:
         if switch["name"] not in carried:
             continue
-        if side.has_names:
-            switch.setdefault("dns_records", []).append(names_for_peer(peer.name, network.name))
+        if side.network.rows.named("DNS", dns_row):
+            switch.setdefault("dns_records", []).append(dns_row)
         if balancers:
             switch.setdefault("load_balancer", []).extend(balancers)

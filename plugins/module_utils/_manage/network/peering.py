@@ -5,25 +5,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import NamedTuple, Optional
 
-from ..._base.addresses import SubnetRange, number_of, subnet_of, text_of
+from ..._base.addresses import number_of, text_of
 from ..._base.errors import Conflict
 from ..._base.ovsdb.client import Client, Select, guard
-from ..._ovn import marks
-from ..._ovn.peer_consents import PeerConsent, consents_of, peer_link
-from ..._ovn.southbound.read import Row, native_of, native_rows, with_external_id
+from ..._ovn.network.names import RowNames
+from ..._ovn.network.read import ports_towards, read_stored_network
+from ..._ovn.network.row_marks import peer_name
+from ..._ovn.network.rows import ROUTER_PORTS, SWITCHES, marked_by
+from ..._ovn.network.stored import StoredNetwork
+from ..._ovn.southbound.read import Row, native_of
 from ..._ovn.tables.columns import OWNER_KEY
-from ..._ovn.tables.named import NAME_KEY
 from ..rows.operations import Operation
 from ..topology.claims import Claim, Claims
-from .model import DesiredNetwork, Peer, names_for_peer
-from .own import ROUTER_PORTS, SWITCHES, Own, marked_by
+from .model import DesiredNetwork, Peer
 from .peer_rows import LINK_SIZE, PeerLink, PeerSide
+from .peer_snat import sets_of_peer
 from .pool import digest
 
 _PORT = Select(ROUTER_PORTS, (), ("name", "networks", "external_ids"))
+_PUBLIC_ADDRESSES = {"Address_Set": ("name", "addresses"), "NAT": ("external_ip",), "Load_Balancer": ("vips",)}
 # Links have addresses from 169.254.1.0 to 169.254.168.255, which is below that of metadata services.
 _FIRST_LINK = 0xA9FE0100
 _LINKS = 168 * 256 // LINK_SIZE
@@ -32,112 +35,68 @@ _LINKS = 168 * 256 // LINK_SIZE
 class Peering(NamedTuple):
     """What a task needs to know about the present and former peers of its network.
 
+    :param networks: the present and former peers.
     :param references: those between the switches of one side and the load balancers and DNS rows of the other.
     :param switches: the names of the peers' switches that may get such references.
-    :param guards: fail if a peer gives, changes or withdraws its consent in the meantime.
+    :param guards: fail if a peer changes its consent or its public addresses in the meantime.
     """
 
     links: dict[str, PeerLink]
+    networks: list[StoredNetwork]
     references: Claims
     switches: frozenset[str]
     guards: list[Operation]
 
 
-class _NetworkRows(NamedTuple):
-    """The rows of one network that a peering concerns.
-
-    :param balancers: their names by uuid, like `dns_rows`.
-    """
-
-    switches: list[Row]
-    balancers: dict[str, str]
-    dns_rows: dict[str, str]
-    groups: set[str]
-
-
-def read_peering(client: Client, network: DesiredNetwork, own: Own) -> Peering:
+def read_peering(client: Client, network: DesiredNetwork, stored: StoredNetwork) -> Peering:
     """Return the peering of a network. One that has no peers, and had none, reads nothing."""
-    names = sorted({*network.peers, *own.peers})
+    names = sorted({*network.peers, *stored.peers})
     if not names:
-        return Peering({}, frozenset(), frozenset(), [])
-    towards_network = with_external_id(_PORT, marks.PEER, network.name)
+        return Peering({}, [], frozenset(), frozenset(), [])
+    towards_network = ports_towards(network.name)
     with_peer = _PORT._replace(where=(("peer", "!=", ["set", []]),))
-    consenting, linked = client.select(towards_network, with_peer)
+    guarded = [towards_network]
+    for name in names:
+        guarded += [Select(table, marked_by(name), columns) for table, columns in _PUBLIC_ADDRESSES.items()]
+    linked, *results = client.select(with_peer, *guarded)
+    guards = list(map(guard, guarded, results))
     ports = {port["name"]: port for port in native_of(client.schema, with_peer, linked)}
-    consents = consents_of(native_of(client.schema, towards_network, consenting))
-    rows = _read_rows(client, [network.name, *names])
 
     addresses = _link_addresses(network, ports)
-    own_rows = rows[network.name]
     links = {}
     references: set[Claim] = set()
     switches: set[str] = set()
-    for name in names:
-        joint = {*_references(own_rows, rows[name]), *_references(rows[name], own_rows)}
+    others = [read_stored_network(client, name, with_workloads=False) for name in names]
+    for name, other in zip(names, others):
+        joint = {*_references(stored, other), *_references(other, stored)}
         references |= joint
         if name not in network.peers:
             continue
-        consent = consents.get((name, network.name))
-        side = _side(consent, rows[name]) if consent else None
+        consent = other.consents.get(network.name)
+        side = PeerSide(other, consent) if consent else None
         used_balancers = {claim.item for claim in joint if claim.column == "load_balancer"}
         links[name] = PeerLink(addresses[name], side, used_balancers)
-        switches.update(side.subnets if side else ())
-    return Peering(links, frozenset(references), frozenset(switches), [guard(towards_network, consenting)])
+        switches.update(side.switches if side else ())
+    return Peering(links, others, frozenset(references), frozenset(switches), guards)
 
 
-def _read_rows(client: Client, networks: list[str]) -> dict[str, _NetworkRows]:
-    selects = []
-    for name in networks:
-        own = marked_by(name)
-        selects += [
-            Select(SWITCHES, own, ("name", "load_balancer", "dns_records", "external_ids")),
-            Select("Load_Balancer", own, ("_uuid", "name")),
-            Select("DNS", own, ("_uuid", "external_ids")),
-            Select("Port_Group", own, ("external_ids",)),
-        ]
-    results = iter(native_rows(client, *selects))
-    rows = {}
-    for name in networks:
-        switches, balancers, dns_rows, port_groups = (next(results) for _table in range(4))
-        rows[name] = _NetworkRows(
-            switches=switches,
-            balancers={row["_uuid"]: row["name"] for row in balancers},
-            dns_rows={row["_uuid"]: row["external_ids"].get(NAME_KEY, "") for row in dns_rows},
-            groups={row["external_ids"].get(marks.SECURITY_GROUP, "") for row in port_groups} - {""},
-        )
+def changed_sets_of_peers(network: DesiredNetwork, peering: Peering, old: set[str], new: set[str]) -> list[Row]:
+    """Return the peers' address sets that must follow this network's public addresses from `old` to `new`."""
+    rows: list[Row] = []
+    for other in peering.networks:
+        link_cidrs = []
+        if other.name in network.peers and network.name in other.consents:
+            link_cidrs = [cidr.text for cidr in network.peers[other.name].cidrs]
+        rows += sets_of_peer(other, link_cidrs, old, new)
     return rows
 
 
-def _side(consent: PeerConsent, rows: _NetworkRows) -> PeerSide:
-    """Return what a peer has consented to, as far as it has these rows."""
-    subnets = {}
-    for switch in sorted(rows.switches, key=lambda row: str(row["name"])):
-        ids = switch["external_ids"]
-        if ids.get(marks.SUBNET) in consent.subnets:
-            subnets[switch["name"]] = _cidrs(ids.get(marks.CIDR, "").split())
-    balancers = set(rows.balancers.values())
-    return PeerSide(
-        cidrs=_cidrs(consent.cidrs),
-        subnets=subnets,
-        wanted=consent.wanted,
-        offered=[name for name in consent.offered if f"{consent.network}-{name}" in balancers],
-        groups=rows.groups,
-        balancers=balancers,
-        has_names=names_for_peer(consent.network, consent.peer) in rows.dns_rows.values(),
-    )
-
-
-def _cidrs(texts: Iterable[str]) -> list[SubnetRange]:
-    return [*filter(None, map(subnet_of, texts))]
-
-
-def _references(holder: _NetworkRows, target: _NetworkRows) -> Iterator[Claim]:
+def _references(holder: StoredNetwork, target: StoredNetwork) -> Iterator[Claim]:
     """Return the references from the switches of one network to the rows of another."""
-    for switch in holder.switches:
-        for column, names in (("load_balancer", target.balancers), ("dns_records", target.dns_rows)):
-            for uuid in switch[column]:
-                if uuid in names:
-                    yield Claim(SWITCHES, switch["name"], column, names[uuid])
+    for switch in holder.rows.own(SWITCHES):
+        for column in ("load_balancer", "dns_records"):
+            for row in filter(None, map(target.rows.by_uuid.get, switch.values[column])):
+                yield Claim(SWITCHES, switch.name, column, row.name)
 
 
 def _link_addresses(network: DesiredNetwork, ports: Mapping[str, Row]) -> dict[str, int]:
@@ -147,8 +106,8 @@ def _link_addresses(network: DesiredNetwork, ports: Mapping[str, Row]) -> dict[s
     """
     addresses: dict[str, int] = {}
     for name, peer in network.peers.items():
-        existing = _link_address(ports.get(peer_link(name, network.name)))
-        existing = existing or _link_address(ports.get(peer_link(network.name, name)))
+        existing = _link_address(ports.get(RowNames(name).peer_link(network.name)))
+        existing = existing or _link_address(ports.get(network.names.peer_link(name)))
         if existing:
             _refuse_second_use(peer, existing, addresses)
             addresses[name] = existing
@@ -175,7 +134,7 @@ def _addresses_around(networks: Collection[str], ports: Mapping[str, Row]) -> It
     for port in ports.values():
         ids = port["external_ids"]
         address = _link_address(port)
-        if address and (ids.get(OWNER_KEY) in networks or ids.get(marks.PEER) in networks):
+        if address and (ids.get(OWNER_KEY) in networks or peer_name(ids) in networks):
             yield address
 
 

@@ -9,14 +9,13 @@ from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import Any, NamedTuple, Optional
 
-from ..._base.addresses import SubnetRange
+from ..._base.addresses import SubnetRange, version_of
 from ..._ovn.mistakes import AlreadyReported
-from ..._ovn.values import InvalidPolicy, expect, listed
+from ..._ovn.values import InvalidPolicy, expect
 from . import values
 from .entry import OptionMistakes, OptionReader, readable
-from .model import Link, Peer, Subnet, Workload, version_of
-
-PEER_KEYS = ("cidr", "subnets", "load_balancers")
+from .keys import PeerKeys
+from .model import Link, Peer, Subnet, Workload
 
 
 def read_peer(
@@ -28,12 +27,12 @@ def read_peer(
     """
     place = f"peers.{name}"
     expect(name != network, place, "is the name of this network", "name the other one")
-    entry = OptionReader({} if options is None else options, PEER_KEYS, place, mistakes)
-    cidrs = entry.require("cidr", _cidrs, f"10.2.0.0/16, the addresses of {name}")
+    entry = OptionReader({} if options is None else options, PeerKeys, place, mistakes)
+    cidrs = entry.read(PeerKeys.cidr, _cidrs)
     if entry.lacks_value("subnets"):
         mistakes.add(entry.place_of("subnets"), "has no value", "list the own subnets, or omit the key for all")
-    own = entry.read("subnets", partial(_carried_subnets, subnets))
-    balancers = entry.read("load_balancers", _names)
+    own = entry.read(PeerKeys.subnets, partial(_carried_subnets, subnets))
+    balancers = entry.get(PeerKeys.load_balancers)
     if entry.has_mistakes or cidrs is None:
         raise AlreadyReported
     if own is None:
@@ -48,10 +47,6 @@ def read_peer(
 
 def _cidrs(given: Any, place: str) -> list[SubnetRange]:
     return values.cidrs(given, place, "list the peer's own subnets, since it gives no transit")
-
-
-def _names(given: Any, place: str) -> list[str]:
-    return sorted({values.name(name, place) for name in listed(given)})
 
 
 def _carried_subnets(subnets: Mapping[str, Optional[Subnet]], given: Any, place: str) -> list[Subnet]:

@@ -8,32 +8,27 @@ from __future__ import annotations
 import json
 from collections.abc import Iterator
 
-from ..._base.addresses import SubnetRange
-from ..._ovn.peer_consents import peer_link
+from ..._base.address_ranges import EVERYTHING, AddressRanges
+from ..._base.addresses import SubnetRange, version_of, version_of_text
+from ..._ovn.network.generated import CLOSED_SUBNET_PRIORITY, DHCP_REQUESTS, GUARD_PRIORITY, LINK_LOCAL_PACKETS
+from ..._ovn.routes import Route, RouterRows, behind, gateway_ports, routes_of, without
 from ..._ovn.values import listed
 from ..security_groups.text import Row, one_of
 from .acls import among
-from .address_ranges import EVERYTHING, AddressRanges
 from .choices import Choices
 from .destinations import behind_peer
-from .model import DesiredNetwork, Peer, Workload, version_of, version_of_text
-from .routes import Route, RouterRows, is_default_route, routes_of, size_of, without
+from .model import DesiredNetwork, Peer, Workload
 
-_GUARD = 1000
 # These priorities are below the policies that a user adds.
 _OWN_REPLY = 4
 _OFF_LINK = 3
-_EXCEPTION = 2
-_CLOSED = 1
-# groups always allow these DHCP packets
-_FOR_OVN = "(udp.src == 68 && udp.dst == 67) || (udp.src == 546 && udp.dst == 547)"
-_LINK_LOCAL = "ip6.src == fe80::/10 || ip6.dst == fe80::/10"
+_EXCEPTION = CLOSED_SUBNET_PRIORITY + 1
 
 
 def policies(network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
     """Return the policies that follow from the keys of a network."""
     if any(workload.groups for workload in network.workloads.values()):
-        yield _policy(_GUARD, "drop", _FOR_OVN)
+        yield _policy(GUARD_PRIORITY, "drop", DHCP_REQUESTS)
     if network.uplink:
         for version in (4, 6):
             yield from _closed_subnets(network, choices, version)
@@ -47,7 +42,7 @@ def link_local_policies() -> list[Row]:
     OVN forwards them, also back into their subnet. Neither their IP nor their MAC addresses then tell the workloads.
     """
     return [
-        _policy(_OFF_LINK, "drop", _LINK_LOCAL),
+        _policy(_OFF_LINK, "drop", LINK_LOCAL_PACKETS),
         _policy(_OWN_REPLY, "allow", "icmp6.type == 129", "ip6.dst == fe80::/10"),
     ]
 
@@ -58,7 +53,7 @@ def _link_filter(network: DesiredNetwork, choices: Choices, peer: Peer) -> Itera
     The peer's switches translate the addresses of the load balancers that it may use, so no packet has one here.
     On the gateway chassis, the router applies all of its load balancers before these policies, past the peer's rules.
     """
-    link = json.dumps(peer_link(network.name, peer.name))
+    link = json.dumps(network.names.peer_link(peer.name))
     theirs = behind_peer(network, peer)
     own = AddressRanges()
     for subnet in peer.subnets:
@@ -68,15 +63,15 @@ def _link_filter(network: DesiredNetwork, choices: Choices, peer: Peer) -> Itera
         balanced += choices.of_balancer(balancer)
     for version in (4, 6):
         if not theirs.of_version(version):
-            yield _policy(_GUARD, "drop", f"inport == {link}", f"ip{version}")
+            yield _policy(GUARD_PRIORITY, "drop", f"inport == {link}", f"ip{version}")
             continue
-        yield _policy(_GUARD, "drop", f"inport == {link}", _outside_of(theirs, version, "src"))
-        yield _policy(_GUARD, "drop", f"inport == {link}", _outside_of(own, version, "dst"))
-        yield _policy(_GUARD, "drop", f"outport == {link}", _outside_of(own, version, "src"))
+        yield _policy(GUARD_PRIORITY, "drop", f"inport == {link}", _outside_of(theirs, version, "src"))
+        yield _policy(GUARD_PRIORITY, "drop", f"inport == {link}", _outside_of(own, version, "dst"))
+        yield _policy(GUARD_PRIORITY, "drop", f"outport == {link}", _outside_of(own, version, "src"))
     if addresses := (AddressRanges.of_texts(balanced) & own).texts():
-        yield _policy(_GUARD, "drop", f"inport == {link}", among("dst", addresses))
+        yield _policy(GUARD_PRIORITY, "drop", f"inport == {link}", among("dst", addresses))
     if balanced:
-        yield _policy(_GUARD, "drop", f"inport == {link}", "ct.dnat")
+        yield _policy(GUARD_PRIORITY, "drop", f"inport == {link}", "ct.dnat")
 
 
 def _outside_of(addresses: AddressRanges, version: int, end: str) -> str:
@@ -96,8 +91,10 @@ def _closed_subnets(network: DesiredNetwork, choices: Choices, version: int) -> 
     closed = {subnet.name: subnet.cidrs[version].text for subnet in inside if subnet.outside[version] == "none"}
     if not closed:
         return
-    uplink = json.dumps(network.router_port("uplink"))
-    yield _policy(_CLOSED, "drop", f"outport == {uplink}", one_of(f"ip{version}.src", [*closed.values()]))
+    uplink = json.dumps(network.names.uplink_router_port)
+    yield _policy(
+        CLOSED_SUBNET_PRIORITY, "drop", f"outport == {uplink}", one_of(f"ip{version}.src", [*closed.values()])
+    )
     for match in dict.fromkeys(_translated(network, choices, version, set(closed))):
         yield _policy(_EXCEPTION, "allow", match)
 
@@ -113,8 +110,7 @@ def add_anti_spoofing(router: Row, uplink: str, foreign: RouterRows) -> None:
     own = RouterRows(_rows(router, "ports"), _rows(router, "static_routes"))
     ports = [*own.ports, *foreign.ports]
     routes = routes_of(RouterRows(ports, [*own.static_routes, *foreign.static_routes]))
-    outside = {str(port.get("name")) for port in ports if port.get("gateway_chassis") or port.get("ha_chassis_group")}
-    outside.add(uplink)
+    outside = {uplink, *gateway_ports(ports)}
     inside = [str(port.get("name")) for port in own.ports if str(port.get("name")) not in outside]
     filters: list[Row] = []
     for version in (4, 6):
@@ -133,15 +129,9 @@ def _rows(router: Row, option: str) -> list[Row]:
 
 def _inward(uplink: str, version: int, routes: list[Route], outside: set[str]) -> Iterator[Row]:
     """Drop packets from the uplink with a source that lies behind the router."""
-    leaving = [route.cidr for route in routes if route.port in outside]
-    behind: list[str] = []
-    for cidr, port in routes:
-        if port not in outside and not is_default_route(cidr):
-            # the longest prefix wins
-            behind += without(cidr, [other for other in leaving if size_of(other) <= size_of(cidr)])
-    if behind:
-        sources = one_of(f"ip{version}.src", [*dict.fromkeys(behind)])
-        yield _policy(_GUARD, "drop", f"inport == {json.dumps(uplink)}", sources)
+    if cidrs := behind(routes, outside):
+        sources = one_of(f"ip{version}.src", cidrs)
+        yield _policy(GUARD_PRIORITY, "drop", f"inport == {json.dumps(uplink)}", sources)
 
 
 def _outward(uplink: str, version: int, routes: list[Route], inside: list[str]) -> Iterator[Row]:
@@ -158,13 +148,7 @@ def _outward(uplink: str, version: int, routes: list[Route], inside: list[str]) 
         if not forged:
             continue
         term = f"ip{version}.src != {min(cidrs).text}" if len(cidrs) == 1 else one_of(f"ip{version}.src", forged)
-        yield _policy(_GUARD, "drop", f"inport == {json.dumps(port)}", f"outport == {json.dumps(uplink)}", term)
-
-
-def is_generated(network: DesiredNetwork, match: str) -> bool:
-    """Whether a policy that drops is one of this file, and not of `document`."""
-    any_link = json.dumps(peer_link(network.name, "")).removesuffix('"')
-    return match in (_FOR_OVN, _LINK_LOCAL) or json.dumps(network.router_port("uplink")) in match or any_link in match
+        yield _policy(GUARD_PRIORITY, "drop", f"inport == {json.dumps(port)}", f"outport == {json.dumps(uplink)}", term)
 
 
 def _policy(priority: int, action: str, *terms: str) -> Row:

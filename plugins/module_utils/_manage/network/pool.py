@@ -9,14 +9,17 @@ Pure.
 from __future__ import annotations
 
 import hashlib
+from bisect import bisect_right
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import accumulate
 from typing import NamedTuple
 
-from ..._base.addresses import SubnetRange, text_of
+from ..._base.addresses import SubnetRange, text_of, version_of
 from ..._base.errors import Conflict, InvalidValue, OvsdbError
-from .model import Link, Subnet, Uplink, version_of
+from ..._ovn.routes import size_of
+from .model import Link, Subnet, Uplink
 from .values import hosts
 
 
@@ -46,6 +49,22 @@ class Need(NamedTuple):
     shares: bool = False
 
 
+class _Candidates:
+    """The addresses from which a need gets one, numbered across their ranges."""
+
+    def __init__(self, need: Need, version: int) -> None:
+        self.ranges = [part for part in need.link.ranges if version_of(part.first) == version]
+        self._usable = _clipped(self.ranges, hosts(need.link.cidrs[version])) if need.on_link else self.ranges
+        self._starts = list(accumulate(map(size_of, self._usable), initial=0))
+        self.size = self._starts[-1]
+
+    def at(self, position: int) -> int:
+        """Return the address at a position, which wraps around."""
+        position %= self.size
+        index = bisect_right(self._starts, position) - 1
+        return self._usable[index].first + position - self._starts[index]
+
+
 @dataclass
 class AddressPool:
     """The addresses of one broadcast domain.
@@ -54,18 +73,25 @@ class AddressPool:
         that is not held.
     :param existing: the addresses that the network has in the database. Even if this run frees one, it is not given
         away, since hosts remember its MAC address.
+    :param read_avoided: returns more addresses like `avoided`. It is called only to choose an address.
     :param avoided: addresses that only a pin gets, such as those of DNS servers.
     """
 
     network: str
     read_taken: Callable[[], Mapping[int, str]]
     existing: set[int]
+    read_avoided: Callable[[], set[int]]
     avoided: set[int]
+    _candidates: dict[tuple[str, int, bool], _Candidates] = field(default_factory=dict)
     _holders: dict[int, Need] = field(default_factory=dict)
 
     @cached_property
     def _taken(self) -> Mapping[int, str]:
         return self.read_taken()
+
+    @cached_property
+    def _unavailable(self) -> set[int]:
+        return {*self.existing, *self._taken, *self.avoided, *self.read_avoided()}
 
     def give(self, needs: list[Need]) -> list[list[int]]:
         """Return the addresses of each need, IPv4 first."""
@@ -85,7 +111,7 @@ class AddressPool:
     def _pin(self, need: Need, address: int) -> int:
         """Give out an address that the options name."""
         cidr = need.link.cidrs[version_of(address)]
-        if not _is_usable(need, address) or not (cidr.has(address) or _is_in_range(need, address)):
+        if not _is_usable(need, address) or not (cidr.has(address) or address in need.link.in_ranges):
             problem = f"{text_of(address)} must be a host of {cidr.text}, the subnet of {need.link.key}"
             if not need.on_link:
                 problem += ", or in uplink.addresses"
@@ -95,7 +121,7 @@ class AddressPool:
 
     def _keep(self, need: Need, address: int) -> bool:
         """Give out an address that an entry has, and return whether it still fits."""
-        if not _is_usable(need, address) or not _is_in_range(need, address):
+        if not _is_usable(need, address) or address not in need.link.in_ranges:
             if not need.is_bound:
                 return False
             problem = f"its address {text_of(address)} would change, since {need.link.key} no longer has it"
@@ -135,23 +161,23 @@ class AddressPool:
 
         The search starts at a place that depends only on the names, so that other changes rarely alter a preview.
         """
-        ranges = [part for part in need.link.ranges if version_of(part.first) == version]
-        usable = _clipped(ranges, hosts(need.link.cidrs[version])) if need.on_link else ranges
-        size = sum(part.last - part.first + 1 for part in usable)
+        kind = (need.link.key, version, need.on_link)
+        if kind not in self._candidates:
+            self._candidates[kind] = _Candidates(need, version)
+        candidates = self._candidates[kind]
         start = int.from_bytes(digest(self.network, need.key)[:16], "big")
-        taken = self._taken
-        for step in range(size):
-            address = _at(usable, (start + step) % size)
-            if address in self._holders or address in self.existing or address in taken or address in self.avoided:
+        for step in range(candidates.size):
+            address = candidates.at(start + step)
+            if address in self._holders or address in self._unavailable:
                 continue
             if _is_usable(need, address):
                 self._holders[address] = need
                 return address
-        if size == 0:
+        if candidates.size == 0:
             problem = f"uplink.addresses has no address in {need.link.cidrs[version].text}"
             raise Conflict(problem, option=need.key, remedy=f"add a range, or set {need.pin}")
-        texts = ", ".join(part.text for part in ranges)
-        remedy = self._remedy_if_full(need, version, ranges)
+        texts = ", ".join(part.text for part in candidates.ranges)
+        remedy = self._remedy_if_full(need, version, candidates.ranges)
         raise Conflict(f"the range {texts} of {need.link.key} is full", option=need.key, remedy=remedy, object=texts)
 
     def _remedy_if_full(self, need: Need, version: int, ranges: list[SubnetRange]) -> str:
@@ -190,19 +216,6 @@ def _clipped(ranges: list[SubnetRange], limits: SubnetRange) -> list[SubnetRange
         if part.overlaps(limits):
             clipped.append(SubnetRange(max(part.first, limits.first), min(part.last, limits.last), ""))
     return clipped
-
-
-def _at(ranges: list[SubnetRange], index: int) -> int:
-    """Return the address at a position in consecutive ranges."""
-    for part in ranges:
-        if index <= part.last - part.first:
-            break
-        index -= part.last - part.first + 1
-    return part.first + index
-
-
-def _is_in_range(need: Need, address: int) -> bool:
-    return any(part.has(address) for part in need.link.ranges)
 
 
 def _is_usable(need: Need, address: int) -> bool:

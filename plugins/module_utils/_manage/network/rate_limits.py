@@ -20,16 +20,16 @@ def add_rate_limits(rows: SourcedDocument, network: DesiredNetwork) -> None:
         refusing += [acl for acl in port_group["acls"] if acl["action"] in ("drop", "reject")]
     logging = [acl for acl in refusing if BOOLEANS.get(str(acl.get("log")).lower()) and "meter" not in acl]
     if logging:
-        name = f"{network.name}-log"
+        name = network.names.log_meter
         # With `fair`, each ACL has the whole rate, so that one flood hides no other rule's packets.
         rows.add("meters", "unmatched", {**_meter(name, network.unmatched.rate), "fair": True})
         for acl in logging:
             acl["meter"] = name
     if any(acl["action"] == "reject" for acl in refusing):
-        name = f"{network.name}-reject"
+        name = network.names.reject_meter
         rows.add("meters", "security_groups", _meter(name, REJECTS))
         rows.add("copps", "security_groups", {"name": name, "meters": {"reject": name}})
-        subnets = {network.row(subnet) for subnet in network.subnets}
+        subnets = {network.names.switch(subnet) for subnet in network.subnets}
         for switch in rows.document.get("logical_switches", ()):
             if switch["name"] in subnets:
                 switch["copp"] = name

@@ -26,6 +26,7 @@ class SourcedDocument:
         self._additions: dict[int, list[str]] = {}  # the places in `document` that add to a row
         self._raw_rows: set[int] = set()  # those that only `document` has
         self._with_raw_values: set[int] = set()
+        self._canonical: dict[int, Any] = {}  # keeps the values alive, so that their ids stay unique
 
     def of(self, key: str, row: Row) -> Row:
         """Record the key of a row that is nested in another one, and return the row."""
@@ -36,6 +37,14 @@ class SourcedDocument:
         """Add a row of a root table, and return it."""
         self.document.setdefault(table, []).append(self.of(key, row))
         return row
+
+    def vouch_for(self, value: Any) -> None:
+        """Record that a generated row or value is valid, and spelled as the database stores it."""
+        self._canonical[id(value)] = value
+
+    def is_canonical(self, value: Any) -> bool:
+        """Whether a row or value was vouched for, and `document` has not changed it since."""
+        return id(value) in self._canonical and id(value) not in self._additions
 
     def key_of(self, row: Row) -> str:
         """Return the key of a row; it is empty for a row that is part of another one."""

@@ -7,11 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from ..._ovn.rule_marks import WrittenRule
-from ..._ovn.rule_records import EndKind, RuleEnd, RuleRecord
+from ..._base.address_ranges import AddressRanges
+from ..._ovn.network.rule_marks import record_of
+from ..._ovn.network.rule_records import EndKind, RuleEnd, RuleRecord
 from ..._ovn.values import InvalidPolicy
-from .address_ranges import AddressRanges
-from .changes.marked_rules import record_of
 from .choices import Choices
 from .model import DesiredNetwork, Remote
 from .rule_addresses import RuleAddresses
@@ -30,8 +29,8 @@ class RefusalComparison:
         """Whether one rule of some groups still refuses all that an earlier rule did."""
         for group in groups:
             for rule in self._network.rules.get(group, ()):
-                new = record_of(WrittenRule(group, rule.written)) if rule.is_refusal else None
-                if new and _covers_traffic(new, old) and self._covers_ends(new, old):
+                new = record_of(group, rule.written) if rule.is_refusal else None
+                if new and covers_traffic(new, old) and self._covers_ends(new, old):
                     return True
         return False
 
@@ -81,7 +80,7 @@ def _address_sets(ends: Iterable[RuleEnd]) -> set[str]:
     return {end.name for end in ends if end.kind is EndKind.ADDRESS_SET}
 
 
-def _covers_traffic(new: RuleRecord, old: RuleRecord) -> bool:
+def covers_traffic(new: RuleRecord, old: RuleRecord) -> bool:
     """Whether a rule is about all protocols and ports of another one."""
     if new.is_ingress != old.is_ingress or new.family not in (0, old.family):
         return False

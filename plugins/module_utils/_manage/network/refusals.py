@@ -15,30 +15,22 @@ A refusal must hold wherever OVN translates an address, so one rule has several 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import NamedTuple
 
+from ..._base.address_ranges import AddressRanges
 from ..._base.addresses import text_of
 from ..security_groups.security_groups import service_of, traffic_of
 from ..security_groups.text import ALLOW, DROP, Row, any_of, one_of
 from .acls import ABOVE_REFUSALS, REFUSAL, acl, after_balancers, logged_as, of_rule, terms_for
-from .address_ranges import AddressRanges
 from .choices import Choices
 from .destinations import behind_peer, behind_workloads, inside_subnets
-from .model import Balancer, DesiredNetwork, Rule
+from .listeners import own_listeners
+from .model import DesiredNetwork, Rule
 from .rule_addresses import RuleAddresses
 
 # Before the load balancers, a network has no rule that allows, and its guards must stay above the refusals.
 _EARLY_REFUSAL = DROP
 _ABOVE_EARLY_REFUSALS = ALLOW
 _DNS_PORT = 53
-
-
-class Listener(NamedTuple):
-    """One address of a load balancer or forward."""
-
-    balancer: Balancer
-    address: str
-    backends: AddressRanges
 
 
 class RefusingRule:
@@ -50,7 +42,8 @@ class RefusingRule:
         self._network = network
         self._choices = choices
         self._addresses = addresses
-        self._port_group = network.security_group(rule.group)
+        self._listeners = own_listeners(network, choices)
+        self._port_group = network.names.security_group(rule.group)
         self._members = network.members(rule.group)
         self._traffic = traffic_of(rule.options, rule.group)
         self._service = service_of(rule.options)
@@ -60,13 +53,13 @@ class RefusingRule:
         if not self.named:
             return
         if self.rule.is_ingress:
-            senders = any_of([*terms_for("src", self.named), *self._link_local_neighbors("src")])
-            yield self._refusing("to-lport", REFUSAL, f"outport == @{self._port_group}", self._service, senders)
+            for senders in [*terms_for("src", self.named), *self._link_local_neighbors("src")]:
+                yield self._refusing("to-lport", REFUSAL, f"outport == @{self._port_group}", self._service, senders)
             return
         from_member = f"inport == @{self._port_group}"
         targets = self.named | self._addresses.floating_ips_of(self.named)
-        receivers = any_of([*terms_for("dst", targets), *self._link_local_neighbors("dst")])
-        yield after_balancers(self._refusing("from-lport", REFUSAL, from_member, self._service, receivers))
+        for receivers in [*terms_for("dst", targets), *self._link_local_neighbors("dst")]:
+            yield after_balancers(self._refusing("from-lport", REFUSAL, from_member, self._service, receivers))
         if entrances := [*self._listener_terms(self.named), *self._balancers_of_peers()]:
             yield self._refusing("from-lport", _EARLY_REFUSAL, from_member, any_of(entrances))
         yield from self._name_lookups(from_member)
@@ -91,7 +84,7 @@ class RefusingRule:
 
     def refused_dns_servers(self) -> AddressRanges:
         """Return the DNS servers of the members to which the rule refuses queries."""
-        if self.rule.is_ingress or not self._covers("udp", _DNS_PORT):
+        if self.rule.is_ingress or not self._traffic.covers("udp", _DNS_PORT):
             return AddressRanges()
         servers: set[int] = set()
         for subnet in {member.subnet.name: member.subnet for member in self._members}.values():
@@ -138,13 +131,6 @@ class RefusingRule:
             frames.append("eth.mcast")
         return [f"(ip6.{end} == fe80::/10 && {any_of(frames)})"]
 
-    def listeners(self) -> Iterator[Listener]:
-        """Return the addresses of all load balancers and forwards of the network."""
-        for balancer in self._network.balancers:
-            backends = self._addresses.of_workloads(balancer.backends)
-            for version, address in zip(balancer.versions, self._choices.of_balancer(balancer)):
-                yield Listener(balancer, address, backends.of_version(version))
-
     def _listener_terms(self, receivers: AddressRanges) -> list[str]:
         """Return a term for each listener that the rule closes.
 
@@ -152,17 +138,16 @@ class RefusingRule:
         """
         excepted = self._addresses.excepted_by(self.rule)
         terms = []
-        for balancer, address, backends in self.listeners():
-            leads_there = bool(backends & receivers)
-            is_named = receivers.has(address) and bool(backends - excepted)
+        for listener in self._listeners:
+            leads_there = bool(listener.backends & receivers)
+            is_named = receivers.has(listener.address) and bool(listener.backends - excepted)
             ports = []
-            for outer, inner in sorted(balancer.ports.items()):
-                is_backend_refused = leads_there and self._covers(balancer.protocol, inner)
-                if is_backend_refused or (is_named and self._covers(balancer.protocol, outer)):
-                    ports.append(str(outer))
+            for outer, inner in listener.ports.items():
+                is_backend_refused = leads_there and self._traffic.covers(listener.protocol, inner)
+                if is_backend_refused or (is_named and self._traffic.covers(listener.protocol, outer)):
+                    ports.append(outer)
             if ports:
-                (target,) = terms_for("dst", AddressRanges.of_texts([address]))
-                terms.append(f"({target} && {one_of(f'{balancer.protocol}.dst', ports)})")
+                terms.append(listener.term(ports))
         return terms
 
     def _balancers_of_peers(self) -> list[str]:
@@ -179,12 +164,6 @@ class RefusingRule:
             return []
         target = any_of(terms_for("dst", targets))
         return [f"({self._service} && {target})" if self._service else target]
-
-    def _covers(self, protocol: str, port: int) -> bool:
-        """Whether the rule is about one port."""
-        if self._traffic.protocol not in ("any", protocol):
-            return False
-        return not self._traffic.ports or any(first <= port <= last for first, last in self._traffic.ports)
 
 
 def refusals_of(network: DesiredNetwork, choices: Choices) -> list[RefusingRule]:

@@ -8,11 +8,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from functools import cached_property
 
+from ..._base.address_ranges import PRIVATE, AddressRanges
+from ..._base.addresses import version_of_text
 from ..security_groups.security_groups import traffic_of
-from .address_ranges import PRIVATE, AddressRanges
 from .choices import UPLINK, Choices
 from .destinations import behind_router
-from .model import DesiredNetwork, Remote, Rule, Workload, version_of_text
+from .model import DesiredNetwork, Remote, Rule, Workload
 
 _UNICAST = ("0.0.0.0/1", "128.0.0.0/2", "192.0.0.0/3", "2000::/3")
 _LOCAL = ("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16")
@@ -70,7 +71,7 @@ class RuleAddresses:
         :param closes: the words take something away, so a workload stands also for its `routes`, and for the single
             addresses in its `port_security`. Where words open something, that would be the unsafe choice.
         """
-        workloads = self._workloads_in(remote)
+        workloads = self.workloads_in(remote)
         addresses = AddressRanges.of_texts(word for word in remote.plain if isinstance(word, str))
         addresses |= self.of_workloads(workloads)
         if closes:
@@ -79,7 +80,8 @@ class RuleAddresses:
             addresses |= self.internet
         return addresses
 
-    def _workloads_in(self, remote: Remote) -> list[Workload]:
+    def workloads_in(self, remote: Remote) -> list[Workload]:
+        """Return the workloads that `from`, `to` or `except` names directly or by their group."""
         workloads = [self._network.workloads[name] for name in remote.workloads]
         for word in remote.plain:
             if isinstance(word, Mapping) and "group" in word:
@@ -125,6 +127,6 @@ class RuleAddresses:
 def _further_addresses(workloads: Iterable[Workload]) -> AddressRanges:
     texts: list[str] = []
     for workload in workloads:
-        texts += [word for word in workload.permitted or () if "/" not in word]
+        texts += workload.shared_addresses
         texts += [route.text for route in workload.routes]
     return AddressRanges.of_texts(texts)

@@ -5,15 +5,20 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
+from itertools import product
 
+from ..._base.address_ranges import AddressRanges
 from ..._base.addresses import text_of
 from ..._base.errors import few
+from ..._ovn.network.records import UnmatchedRecord
 from ..security_groups.security_groups import traffic_of
-from .address_ranges import AddressRanges
 from .choices import Choices
-from .model import DesiredNetwork, Unmatched
+from .listeners import EgressRule, senders_of
+from .model import DesiredNetwork
 from .refusals import RefusingRule, refusals_of
+from .rule_addresses import RuleAddresses
 
 
 def rule_warnings(network: DesiredNetwork, choices: Choices) -> Iterator[str]:
@@ -22,11 +27,13 @@ def rule_warnings(network: DesiredNetwork, choices: Choices) -> Iterator[str]:
     for refusal in refusals:
         yield from _refused_dns_servers(network, refusal)
         yield from _forgotten_version(network, refusal)
-        yield from _exceptions_without_backends(refusal)
+        yield from _excepted_floating_ips(network, choices, refusal)
     if refusals:
         yield from _only_refusals(network)
+    yield from _unreachable_dns_servers(network, choices)
+
     is_filtered = any(workload.groups for workload in network.workloads.values())
-    if network.workloads and not is_filtered and network.unmatched != Unmatched():
+    if network.workloads and not is_filtered and network.unmatched != UnmatchedRecord():
         yield "unmatched: has no effect, since no workload has a security group; set groups of the subnets"
 
 
@@ -43,6 +50,32 @@ def _refused_dns_servers(network: DesiredNetwork, refusal: RefusingRule) -> Iter
             f"{rule.key}: also refuses the DNS server {few(servers)}, so only the names of the network resolve; "
             "add the server to except, or set dns of the subnet to another one or to []"
         )
+
+
+def _unreachable_dns_servers(network: DesiredNetwork, choices: Choices) -> Iterator[str]:
+    """Warn if workloads may connect to any host on the internet, but not to their DNS server."""
+    if network.uplink is None:
+        return
+
+    for senders in senders_of(network, RuleAddresses(network, choices)):
+        browsing = [egress.rule for egress in senders.allow_rules if _allows_any_website(egress)]
+        if not browsing or any(egress.rule.has_address_set or egress.rule.peer_groups for egress in senders.rules):
+            continue
+
+        querying = [egress for egress in senders.allow_rules if egress.traffic.covers("udp", 53)]
+        for name in sorted({workload.subnet.name for workload in senders.workloads}):
+            subnet = network.subnets[name]
+            servers = [text_of(server) for server in subnet.dns if server not in subnet.gateways.values()]
+            if servers and not any(egress.named.has(server) for egress, server in product(querying, servers)):
+                yield (
+                    f"{browsing[0].key}: guests cannot resolve internet names, because no rule allows their DNS "
+                    f"server; add {{direction: egress, protocol: udp, ports: [53], to: {json.dumps(servers)}}}"
+                )
+
+
+def _allows_any_website(egress: EgressRule) -> bool:
+    remote = egress.rule.remote
+    return (remote is None or remote.internet) and egress.traffic.covers("tcp", 443)
 
 
 def _forgotten_version(network: DesiredNetwork, refusal: RefusingRule) -> Iterator[str]:
@@ -66,18 +99,19 @@ def _forgotten_version(network: DesiredNetwork, refusal: RefusingRule) -> Iterat
                 return
 
 
-def _exceptions_without_backends(refusal: RefusingRule) -> Iterator[str]:
+def _excepted_floating_ips(network: DesiredNetwork, choices: Choices, refusal: RefusingRule) -> Iterator[str]:
+    """Warn if a deny rule excepts a floating IP, but not the workload behind it."""
     rule = refusal.rule
-    if rule.is_ingress or rule.excepted is None:
+    if rule.excepted is None:
         return
-    singly_excepted = {word for word in rule.excepted.plain if isinstance(word, str)}
-    for balancer, address, backends in refusal.listeners():
-        is_excepted = not singly_excepted.isdisjoint(AddressRanges.of_texts([address]).cidrs())
-        if is_excepted and backends & refusal.named and not balancer.is_forward:
-            yield (
-                f"{rule.key}.except: has the address {address} of {balancer.key}, but the rule refuses its backends; "
-                "name them instead, as {group: NAME} or {workload: NAME}"
-            )
+    still_denied = RuleAddresses(network, choices).floating_ips_of(refusal.named)
+    for name in network.workloads:
+        for address in filter(rule.excepted.lists, choices.addresses.get(("floating_ips", name), ())):
+            if still_denied.has(address):
+                yield (
+                    f"{rule.key}.except: has the floating IP {address}, but the rule still denies its workload; "
+                    f"add {{workload: {name}}} to except"
+                )
 
 
 def _only_refusals(network: DesiredNetwork) -> Iterator[str]:

@@ -8,35 +8,17 @@ A further rule, port or address is what people add on purpose, so it does not co
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator
 from itertools import product
 
 from ..._base.addresses import SubnetRange, subnet_of
-from ..._ovn.rule_marks import mark_of
-from ..._ovn.rule_records import EndKind, RuleEnd, RuleRecord
-from ..security_groups.text import Row
-from .changes.marked_rules import any_rule_of
+from ..._ovn.network.rule_records import EndKind, RuleEnd, RuleRecord
 
 
-def replaced_rules(
-    acls: Sequence[Row], others: Sequence[Row], port_group: str, groups: Mapping[str, str]
-) -> set[RuleRecord]:
-    """Return the allowing rules in some ACLs of a port group that its other version lacks, with only what decides about
-    packets.
-
-    :param groups: the security group of each port group.
-    """
-    kept = set(map(_identity, others))
-    rules = [any_rule_of(acl, port_group, groups) for acl in acls if _identity(acl) not in kept]
-    return {rule.without_remarks() for rule in rules if rule and not rule.is_refusal}
-
-
-def _identity(acl: Row) -> tuple[str, str]:
-    return str(acl.get("direction")), mark_of(acl) or str(acl.get("match"))
-
-
-def widenings(old: set[RuleRecord], new: set[RuleRecord]) -> Iterator[str]:
+def widenings(old_rules: Iterable[RuleRecord], new_rules: Iterable[RuleRecord]) -> Iterator[str]:
     """Describe how the new rules of a group allow more than those that they replace."""
+    old = {rule.without_remarks() for rule in old_rules if not rule.is_refusal}
+    new = {rule.without_remarks() for rule in new_rules if not rule.is_refusal}
     for added in new - old:
         for replaced in old - new:
             yield from _differences(replaced, added)
@@ -55,6 +37,8 @@ def _differences(old: RuleRecord, new: RuleRecord) -> Iterator[str]:
         yield "now all ports"
     if old.ends and not new.ends:
         yield "now all addresses"
+    elif old.ends and new.names_internet and not old.names_internet:
+        yield "now the internet"
     elif old.family and not new.family and not new.ends:
         yield "now both IP versions"
     yield from _wider_subnets(old.ends, new.ends)

@@ -14,16 +14,17 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
 from ..._ovn.mistakes import AlreadyReported
-from ..._ovn.rule_marks import ADDRESS, INTERNET, KIND_OF_KEY
-from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed, network, number, text
+from ..._ovn.network.names import InternalGroup, RowNames
+from ..._ovn.network.records import UnmatchedRecord
+from ..._ovn.network.rule_marks import INTERNET, KIND_OF_KEY
+from ..._ovn.network.rule_records import EndKind
+from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed, network, text
 from ..security_groups.security_groups import RulePlace, check_rule, group_names
 from . import values
 from .entry import OptionMistakes, OptionReader, readable
-from .model import PeerGroup, Remote, Rule, Subnet, Unmatched
+from .keys import EndKeys, RuleKeys, UnmatchedKeys
+from .model import PeerGroup, Remote, Rule, Subnet
 
-RULE_KEYS = ("action", "except")  # beside those of the filter
-UNMATCHED_KEYS = ("action", "log", "rate")
-_ACTIONS = ("allow", "drop", "reject")
 _WORDS = "an address, a subnet, internet, {group: NAME}, {subnet: NAME}, {workload: NAME} or {address_set: NAME}"
 
 
@@ -45,7 +46,9 @@ def read_rules(
     groups: Mapping[str, Any], network_name: str, names: RuleNames, mistakes: OptionMistakes
 ) -> dict[str, list[Rule]]:
     """Return the rules of each security group."""
-    port_groups = mistakes.attempt(group_names, groups, f"{network_name}_sg") or dict.fromkeys(groups, "")
+    port_groups = mistakes.attempt(
+        group_names, groups, RowNames(network_name).internal_group(InternalGroup.DEFAULT_DENY)
+    ) or dict.fromkeys(groups, "")
     rules: dict[str, list[Rule]] = {group: [] for group in groups}
     for group, given in groups.items():
         for index, written in enumerate(listed(given)):
@@ -69,9 +72,10 @@ def _rule(
         check_rule(written, port_groups, place, mistakes)
         raise AlreadyReported
     earlier_mistakes = len(mistakes.errors)
-    action = mistakes.attempt(values.choice, written.get("action", "allow"), _ACTIONS, place.of("action")) or "allow"
+    given_action = written.get("action", RuleKeys.action.default)
+    action = mistakes.attempt(RuleKeys.action.type.read, given_action, place.of("action")) or "allow"
     excepted = _excepted(written, place, names, mistakes)
-    options = {key: value for key, value in written.items() if key not in (*RULE_KEYS, "from", "to")}
+    options = {key: value for key, value in written.items() if key not in ("action", "except", "from", "to")}
     for_filter = dict(options)
     remote = None
     for key in written.keys() & {"from", "to"}:
@@ -79,7 +83,7 @@ def _rule(
         remote = mistakes.attempt(_RemoteReader(names, place.of(key), needs_addresses).read, written[key])
         # the filter must see the key, to compare it with the direction
         for_filter[key] = remote.plain if remote and remote.is_plain else ["0.0.0.0/0", "::/0"]
-    check_rule(for_filter, port_groups, place, mistakes, RULE_KEYS)
+    check_rule(for_filter, port_groups, place, mistakes, RuleKeys.by_name)
     if action != "allow" and "stateful" in written:
         mistakes.add(place.of("stateful"), f"has no effect with the action {action}", "remove it")
     if action != "allow" and remote and remote.peer_groups:
@@ -141,17 +145,17 @@ class _RemoteReader:
         return Remote(self._plain, self._workloads, self._peer_groups, self._has_internet)
 
     def _add_named(self, key: Any, given: Any) -> None:
-        if key not in KIND_OF_KEY:
-            remedy = values.unknown(key, KIND_OF_KEY)
+        if key not in EndKeys.by_name:
+            remedy = values.unknown(key, EndKeys.by_name)
             raise InvalidPolicy(f"{excerpt(key)} is an unknown key", option=self.place, remedy=remedy)
         expect(bool(listed(given)), self.place, f"{key} has no value", "name one, or remove the key")
         add = {
-            "group": self._add_group,
-            "subnet": self._add_subnet,
-            "workload": self._add_workload,
-            ADDRESS: self._add_address,
-            "address set": self._add_address_set,
-            INTERNET: self._add_internet,
+            EndKind.GROUP: self._add_group,
+            EndKind.SUBNET: self._add_subnet,
+            EndKind.WORKLOAD: self._add_workload,
+            EndKind.ADDRESS: self._add_address,
+            EndKind.ADDRESS_SET: self._add_address_set,
+            EndKind.INTERNET: self._add_internet,
         }[KIND_OF_KEY[key]]
         for name in listed(given):
             add(name)
@@ -215,27 +219,22 @@ def _rules_without_effect(rules: list[Rule]) -> Iterator[str]:
     for rule in rules:
         if rule.remote and (rule.action, rule.options) in unlimited:
             yield (
-                f"{rule.key}.{'from' if rule.is_ingress else 'to'}: has no effect, since the group has the same rule "
+                f"{rule.key}.{rule.remote_key}: has no effect, since the group has the same rule "
                 "for all addresses; remove one of them"
             )
 
 
-def read_unmatched(mistakes: OptionMistakes, given: Any, place: str) -> Unmatched:
+def read_unmatched(mistakes: OptionMistakes, given: Any, place: str) -> UnmatchedRecord:
     """Return what happens to packets that no rule allows."""
-    entry = OptionReader(given, UNMATCHED_KEYS, place, mistakes)
-    default = Unmatched()
-    return Unmatched(
-        action=entry.read("action", _unmatched_action) or default.action,
-        log=entry.read("log", flag) or default.log,
-        rate=entry.read("rate", _lines_in_a_second) or default.rate,
+    entry = OptionReader(given, UnmatchedKeys, place, mistakes)
+    return UnmatchedRecord(
+        action=entry.read(UnmatchedKeys.action, _unmatched_action) or "",
+        log=entry.value(UnmatchedKeys.log),
+        rate=entry.value(UnmatchedKeys.rate),
     )
 
 
 def _unmatched_action(given: Any, place: str) -> str:
     remedy = "to allow the rest, add the rules {direction: ingress} and {direction: egress}"
     expect(given != "allow", place, "must be drop or reject", remedy)
-    return values.choice(given, ("drop", "reject"), place)
-
-
-def _lines_in_a_second(given: Any, place: str) -> int:
-    return number(given, 1, 10_000, place)
+    return UnmatchedKeys.action.type.read(given, place)

@@ -10,13 +10,15 @@ import re
 from collections.abc import Collection
 from typing import Any
 
-from ..._base.addresses import IPV6, SubnetRange, number_of, parse_entry, subnet_of, text_of
+from ..._base.addresses import IPV6, SubnetRange, number_of, parse_entry, subnet_of, text_of, version_of
 from ..._ovn.name_ranges import has_range, names_in_range
-from ..._ovn.values import InvalidPolicy, each_port, excerpt, expect, listed, number, text
-from .model import version_of
-from .routes import is_default_route
+from ..._ovn.routes import is_default_route
+from ..._ovn.values import InvalidPolicy, each_port, excerpt, expect, listed, text
 
-_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,62}(\.[A-Za-z0-9_-]{1,63}){0,8}")
+NAME_PATTERN = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]{0,62}(\.[A-Za-z0-9_-]{1,63}){0,8}")
+_PORT_PREFIX = re.compile(r"([A-Za-z0-9][A-Za-z0-9_.-]{0,62})?")
+_DHCP_STRING = re.compile(r"[ !#-\[\]-~]{1,255}")  # printable ASCII, except quotes and backslashes
+PROTOCOLS = ("tcp", "udp", "sctp")
 _NEVER = [*filter(None, map(subnet_of, ("0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/3", "::/80", "fe80::/10", "ff00::/8")))]
 
 
@@ -33,13 +35,26 @@ def unknown(wrong: Any, known: Collection[str]) -> str:
 def name(value: Any, place: str) -> str:
     """Return a name, which becomes part of the names of rows and of DNS names."""
     written = text(value, place)
-    if not _NAME.fullmatch(written):
+    if not NAME_PATTERN.fullmatch(written):
         raise InvalidPolicy(
             f"{excerpt(value)} is not a valid name",
             option=place,
             remedy="use letters, digits, hyphens, underscores and dots, as in a host name",
         )
     return written
+
+
+def sorted_names(given: Any, place: str) -> list[str]:
+    """Return some names, each once."""
+    return sorted({name(value, place) for value in listed(given)})
+
+
+def chassis_names(given: Any, place: str) -> list[str]:
+    """Return chassis in their order. Commas also separate them, as in OVN's options and in Ansible's lists."""
+    names = []
+    for value in listed(given):
+        names += [part.strip() for part in text(value, place).split(",")]
+    return list(dict.fromkeys(filter(None, names)))
 
 
 def dns_names(given: Any, place: str) -> list[str]:
@@ -90,11 +105,6 @@ def choice(value: Any, choices: Collection[str], place: str) -> str:
     """Return one of a few words."""
     expect(isinstance(value, str) and value in choices, place, f"{excerpt(value)} must be one of {', '.join(choices)}")
     return str(value)
-
-
-def vlan(value: Any, place: str) -> int:
-    """Return the number of a VLAN."""
-    return number(value, 1, 4094, place)
 
 
 def mac(value: Any, place: str) -> str:
@@ -232,3 +242,51 @@ def port_map(pairs: list[tuple[int, int]], place: str) -> dict[int, int]:
             "remove one of them",
         )
     return inner_ports
+
+
+def protocol(given: Any, place: str) -> str:
+    """Return the protocol of a load balancer or forward."""
+    return choice(str(given).lower(), PROTOCOLS, place)
+
+
+def port_prefix(given: Any, place: str) -> str:
+    """Return the prefix of port names."""
+    prefix = text(given, place)
+    remedy = "use letters, digits, hyphens, underscores and dots, as in red-"
+    expect(bool(_PORT_PREFIX.fullmatch(prefix)), place, f"{excerpt(given)} cannot begin a name", remedy)
+    return prefix
+
+
+def domain(given: Any, place: str) -> str:
+    """Return a DNS domain."""
+    return name(text(given, place).removesuffix("."), place).lower()
+
+
+def servers(given: Any, place: str) -> list[int]:
+    """Return DNS servers in their order."""
+    return [*dict.fromkeys(address(server, place) for server in listed(given))]
+
+
+def dhcp_string(given: Any, place: str) -> str:
+    """Return a DHCP option in OVN's quotes."""
+    written = text(given, place)
+    expect(
+        bool(_DHCP_STRING.fullmatch(written)),
+        place,
+        f"{excerpt(given)} must have 1 to 255 ASCII characters, without quotes and backslashes",
+    )
+    return f'"{written}"'
+
+
+def ipv4(given: Any, place: str) -> str:
+    """Return an IPv4 address as a string."""
+    parsed = address(given, place)
+    expect(version_of(parsed) == 4, place, f"{given} must be an IPv4 address")
+    return text_of(parsed)
+
+
+def dhcp_host(given: Any, place: str) -> str:
+    """Return a DHCP option that is a host name or an address."""
+    if number_of(text(given, place)) is None:
+        return dhcp_string(given, place)
+    return ipv4(given, place)

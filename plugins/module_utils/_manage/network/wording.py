@@ -36,7 +36,7 @@ class NetworkWording(Wording):
 
     def pruned_row(self, table: str, label: str) -> str:
         """Name the switch of a removed subnet by the key that it had."""
-        prefix = self._network.row("")
+        prefix = self._network.names.switch("")
         if table == "Logical_Switch" and label.startswith(prefix):
             return f"subnets.{label.removeprefix(prefix)}"
         return super().pruned_row(table, label)

@@ -9,33 +9,17 @@ from collections.abc import Collection, Iterable, Mapping
 from functools import partial
 from typing import Any, NamedTuple, Optional
 
-from ..._base.addresses import SubnetRange, subnet_of, text_of
+from ..._base.addresses import SubnetRange, subnet_of, text_of, version_of
 from ..._ovn.mistakes import AlreadyReported
 from ..._ovn.name_ranges import has_range
 from ..._ovn.tables.forms import BOOLEANS
-from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed, text
+from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed
 from . import values
 from .entry import OptionMistakes, OptionReader, readable
-from .model import Balancer, Link, Subnet, Uplink, Workload, version_of
+from .keys import BackendKeys, BalancerKeys, WorkloadKeys
+from .model import Balancer, Link, Subnet, Uplink, Workload
 
-WORKLOAD_KEYS = (
-    "subnet",
-    "groups",
-    "floating_ip",
-    "forward",
-    "address",
-    "mac",
-    "port",
-    "chassis",
-    "port_security",
-    "on_demand",
-    "was",
-    "routes",
-    "names",
-)
-BALANCER_KEYS = ("port", "to", "protocol", "address", "subnet", "health_check", "was", "names")
 _OF_ONE_WORKLOAD = ("address", "mac", "port", "forward", "was", "routes")  # the keys that a range cannot have
-_PROTOCOLS = ("tcp", "udp", "sctp")
 
 
 class Surroundings(NamedTuple):
@@ -83,27 +67,30 @@ def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[
 
     :param name: as it is written. For one with a range, `one_of_range` then makes each workload.
     """
-    entry = OptionReader({} if options is None else options, WORKLOAD_KEYS, f"workloads.{name}", surroundings.mistakes)
+    entry = OptionReader({} if options is None else options, WorkloadKeys, f"workloads.{name}", surroundings.mistakes)
     if len(surroundings.subnets) == 1 and not entry.has("subnet"):
         (subnet,) = surroundings.subnets.values()
+    elif entry.raw("subnet") in (None, [], ""):
+        subnet = None
+        entry.report_missing(WorkloadKeys.subnet)
     else:
-        subnet = entry.require("subnet", partial(_single_subnet, surroundings), "web, a key of subnets")
-    groups = entry.read("groups", surroundings.named_groups)
+        subnet = entry.read(WorkloadKeys.subnet, partial(_single_subnet, surroundings))
+    groups = entry.read(WorkloadKeys.groups, surroundings.named_groups)
     if subnet and subnet.groups:
         entry.warn_without_value("groups", "the workload has only those of its subnet", "name its own, or write []")
     else:
         entry.warn_without_value("groups", "the workload is not filtered", "name its security groups, or write []")
-    floating = entry.read("floating_ip", partial(_floating, subnet, surroundings)) or _Floating([], [])
-    forwarded = entry.read("forward", _forwarded_ports)
-    pinned = entry.read("address", partial(_pinned_in_subnet, subnet))
-    mac = entry.read("mac", values.mac)
-    port = entry.read("port", values.name)
-    chassis = entry.read("chassis", _requested_chassis)
-    permitted = entry.read("port_security", _permitted) if entry.has("port_security") else []
-    on_demand = entry.read("on_demand", flag)
-    was = entry.read("was", values.name)
-    routes = entry.read("routes", partial(_routes, subnet))
-    names = entry.read("names", values.dns_names)
+    floating = entry.read(WorkloadKeys.floating_ip, partial(_floating, subnet, surroundings)) or _Floating([], [])
+    forwarded = entry.read(WorkloadKeys.forward, _forwarded_ports)
+    pinned = entry.read(WorkloadKeys.address, partial(_pinned_in_subnet, subnet))
+    mac = entry.get(WorkloadKeys.mac)
+    port = entry.get(WorkloadKeys.port)
+    chassis = entry.get(WorkloadKeys.chassis)
+    permitted = entry.read(WorkloadKeys.port_security, _permitted) if entry.has("port_security") else []
+    on_demand = entry.value(WorkloadKeys.on_demand)
+    was = entry.get(WorkloadKeys.was)
+    routes = entry.read(WorkloadKeys.routes, partial(_routes, subnet))
+    names = entry.get(WorkloadKeys.names)
     if has_range(name):
         _refuse_keys_of_one_workload(entry, floating)
     if entry.has_mistakes or subnet is None:
@@ -119,8 +106,8 @@ def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[
         floating=floating.versions,
         pinned_floating=floating.pinned,
         permitted=permitted,
-        chassis=chassis or None,
-        on_demand=on_demand or False,
+        chassis=",".join(chassis) if chassis else None,
+        on_demand=on_demand,
         was=was,
         routes=routes or [],
         names=names or [],
@@ -177,10 +164,6 @@ def _forwards(
             )
         )
     return forwards
-
-
-def _requested_chassis(given: Any, place: str) -> str:
-    return ",".join(text(name, place) for name in listed(given))
 
 
 def _single_subnet(surroundings: Surroundings, given: Any, place: str) -> Subnet:
@@ -244,10 +227,6 @@ def _permitted(given: Any, place: str) -> Optional[list[str]]:
     return permitted
 
 
-def _protocol(given: Any, place: str) -> str:
-    return values.choice(str(given).lower(), _PROTOCOLS, place)
-
-
 def _forwarded_ports(given: Any, place: str) -> dict[str, dict[int, int]]:
     """Return the inner port of each outside port, by protocol."""
     expect(
@@ -260,7 +239,7 @@ def _forwarded_ports(given: Any, place: str) -> dict[str, dict[int, int]]:
         number, _slash, protocol = str(outer).partition("/")
         inner_place = f"{place}.{outer}"
         forwarded = values.port_pairs(values.ports(number, place), values.ports(inner, inner_place), inner_place)
-        pairs.setdefault(_protocol(protocol or "tcp", place), []).extend(forwarded)
+        pairs.setdefault(values.protocol(protocol or "tcp", place), []).extend(forwarded)
     return {protocol: values.port_map(pairs[protocol], place) for protocol in sorted(pairs)}
 
 
@@ -279,15 +258,15 @@ def read_balancer(
     :param workloads: all of the network; `None` for one with a mistake.
     """
     place = f"load_balancers.{name}"
-    entry = OptionReader(options, BALANCER_KEYS, place, surroundings.mistakes)
-    backends = entry.require("to", partial(_backends, workloads, surroundings), "{group: web}")
-    outer_ports = entry.require("port", values.ports, "80")
-    protocol = entry.read("protocol", _protocol) or "tcp"
-    is_checked = entry.read("health_check", flag)
-    subnet = entry.read("subnet", surroundings.subnet)
-    was = entry.read("was", values.name)
-    names = entry.read("names", values.dns_names)
-    address = entry.raw("address", "auto")
+    entry = OptionReader(options, BalancerKeys, place, surroundings.mistakes)
+    backends = entry.read(BalancerKeys.to, partial(_backends, workloads, surroundings))
+    outer_ports = entry.get(BalancerKeys.port)
+    protocol = entry.value(BalancerKeys.protocol)
+    is_checked = entry.get(BalancerKeys.health_check)
+    subnet = entry.read(BalancerKeys.subnet, surroundings.subnet)
+    was = entry.get(BalancerKeys.was)
+    names = entry.get(BalancerKeys.names)
+    address = entry.value(BalancerKeys.address)
     if entry.has_mistakes or backends is None or outer_ports is None:
         raise AlreadyReported
 
@@ -337,10 +316,12 @@ def read_balancer(
 def _backends(
     workloads: Mapping[str, Optional[Workload]], surroundings: Surroundings, given: Any, place: str
 ) -> _Backends:
-    entry = OptionReader(given, ("group", "workloads", "port"), place, surroundings.mistakes)
-    groups = set(entry.read("group", surroundings.named_groups) or ())
-    names = set(entry.read("workloads", lambda named, key: values.workloads_named(named, workloads, key)) or ())
-    ports = entry.read("port", values.ports)
+    entry = OptionReader(given, BackendKeys, place, surroundings.mistakes)
+    groups = set(entry.read(BackendKeys.group, surroundings.named_groups) or ())
+    names = set(
+        entry.read(BackendKeys.workloads, lambda named, key: values.workloads_named(named, workloads, key)) or ()
+    )
+    ports = entry.get(BackendKeys.port)
     if entry.has_mistakes:
         raise AlreadyReported
     expect(entry.has("group") or entry.has("workloads"), place, "needs group or workloads")

@@ -13,14 +13,14 @@ from itertools import chain
 from typing import Optional
 
 from ..._base.ovsdb.client import Client, Select, guard_existence
-from ..._ovn.marks import SECURITY_GROUP
+from ..._ovn.network.names import port_group_name
+from ..._ovn.network.row_marks import security_group_name
 from ..._ovn.southbound.read import Row, native_rows, rows_of, where
 from ..._ovn.tables.columns import POOL_GROUPS_KEY
 from ..._ovn.tables.declare import Ref
 from ..rows.expected import ExpectedRows
 from ..rows.names import lookup
 from ..rows.operations import Operation, mutate, update_references
-from ..security_groups.text import port_group_name
 from .plan import PoolPort
 
 TABLE = "Port_Group"
@@ -95,8 +95,9 @@ def _dropping(groups: Iterable[Row]) -> Iterator[str]:
     Their names are the prefixes of the others.
     """
     for row in groups:
-        suffix = f"_{port_group_name(row['external_ids'].get(SECURITY_GROUP, ''))}"
-        if SECURITY_GROUP in row["external_ids"] and row["name"].endswith(suffix):
+        group = security_group_name(row["external_ids"])
+        suffix = f"_{port_group_name(group or '')}"
+        if group and row["name"].endswith(suffix):
             yield row["name"].removesuffix(suffix)
 
 

@@ -16,9 +16,11 @@ from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 from ..._ovn.mistakes import Mistakes
+from ..._ovn.network.names import port_group_name
+from ..._ovn.network.protocols import PROTOCOL_NUMBERS, has_icmp_fields, protocol_name
 from ..._ovn.values import InvalidPolicy, expect, flag, known, listed, port_ranges, text
 from .notices import Notices
-from .text import Row, any_of, isolation, one_of, port_group_name, port_range
+from .text import Row, any_of, isolation, one_of, port_range
 from .text import rule as allowing_acl
 from .tracking import Traffic, check_tracking
 
@@ -42,24 +44,6 @@ _RULE = frozenset(
 )
 _PROTOCOLS = ("tcp", "udp", "sctp")
 _ICMP = {"icmp": "icmp4", "icmp6": "icmp6"}
-# The numbers of protocols without ports, by the names that OpenStack uses.
-_OTHERS = {
-    "ah": 51,
-    "dccp": 33,
-    "egp": 8,
-    "esp": 50,
-    "gre": 47,
-    "igmp": 2,
-    "ipip": 4,
-    "ipv6-encap": 41,
-    "ipv6-nonxt": 59,
-    "ospf": 89,
-    "pgm": 113,
-    "rsvp": 46,
-    "udplite": 136,
-    "vrrp": 112,
-}
-_ALIASES = {"icmpv6": "icmp6", "ipv6-icmp": "icmp6", "1": "icmp", "6": "tcp", "17": "udp", "58": "icmp6", "132": "sctp"}
 _HEADERS = (0, 43, 44, 60)  # of IPv6: Open vSwitch looks for the protocol behind them
 
 
@@ -206,7 +190,7 @@ def traffic_of(rule: Mapping[str, Any], group: str) -> Traffic:
         group=group,
         incoming=rule["direction"] == "ingress",
         tracked=_is_stateful(rule, place),
-        protocol=_protocol_name(rule),
+        protocol=protocol_name(rule),
         versions=tuple(_versions(rule, place)),
         ports=tuple(port_ranges(rule.get("ports"), group, least=0)),
         peers=tuple(listed(rule.get(_key_of_peers(rule)))),
@@ -218,28 +202,15 @@ def service_of(rule: Mapping[str, Any]) -> str:
     return _protocol(rule, RulePlace(""))
 
 
-def _has_icmp_fields(rule: Mapping[str, Any]) -> bool:
-    return "type" in rule or "code" in rule
-
-
-def _protocol_name(rule: Mapping[str, Any]) -> str:
-    """Return the protocol: a name of OVN, any, or a number."""
-    name = str(rule.get("protocol", "any")).lower()
-    name = _ALIASES.get(name, str(_OTHERS.get(name, name)))
-    if name == "icmp" and rule.get("family") == "ipv6" and _has_icmp_fields(rule):
-        return "icmp6"  # ICMP for IPv6 is a protocol of its own, with other types
-    return name
-
-
 def _protocol(rule: Mapping[str, Any], place: RulePlace) -> str:
     """Return the part of the match about protocol, ports, type and code."""
-    protocol = _protocol_name(rule)
+    protocol = protocol_name(rule)
     names = ("any", *_PROTOCOLS, *_ICMP)
     is_number = protocol.isascii() and protocol.isdigit() and int(protocol) < 256 and int(protocol) not in _HEADERS
     expect(
         protocol in names or is_number,
         place.of("protocol"),
-        f"{rule.get('protocol')!r} must be one of {', '.join((*names, *_OTHERS))}, or a number",
+        f"{rule.get('protocol')!r} must be one of {', '.join((*names, *PROTOCOL_NUMBERS))}, or a number",
     )
     expect(
         protocol != "icmp6" or rule.get("family") != "ipv4", place.of("family"), "must be ipv6 for the protocol icmp6"
@@ -247,7 +218,7 @@ def _protocol(rule: Mapping[str, Any], place: RulePlace) -> str:
     if "ports" in rule:
         expect(protocol in _PROTOCOLS, place.of("ports"), "need the protocol tcp, udp or sctp")
         return _ports(listed(rule["ports"]), f"{protocol}.dst", place.of("ports"))
-    if _has_icmp_fields(rule):
+    if has_icmp_fields(rule):
         return _icmp_fields(rule, protocol, place)
     if is_number:
         return f"ip.proto == {protocol}"
@@ -300,10 +271,10 @@ def _versions(rule: Mapping[str, Any], place: RulePlace) -> list[int]:
     if "family" in rule:
         expect(rule["family"] in ("ipv4", "ipv6"), place.of("family"), "must be ipv4 or ipv6")
         return [4] if rule["family"] == "ipv4" else [6]
-    protocol = _protocol_name(rule)
+    protocol = protocol_name(rule)
     if protocol == "icmp6":
         return [6]
-    if protocol == "icmp" and _has_icmp_fields(rule):
+    if protocol == "icmp" and has_icmp_fields(rule):
         return [4]
     return [4, 6]
 

@@ -6,27 +6,21 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from typing import Any
 
-from ..._ovn.match.acl_terms import RULE_PRIORITY
+from ..._ovn.match.acl_terms import DEFAULT_DENY_PRIORITY, RULE_PRIORITY
 
 Row = dict[str, Any]
 
 ALLOW = RULE_PRIORITY
-DROP = 1001
+DROP = DEFAULT_DENY_PRIORITY
 # Without these packets, a port could not get an address and find its neighbors. They are never part of a connection.
 _NEEDED = {
     "from-lport": "(nd || nd_rs || (udp.src == 68 && udp.dst == 67) || (udp.src == 546 && udp.dst == 547))",
     "to-lport": "(nd || nd_ra)",
 }
 _PORT = {"from-lport": "inport", "to-lport": "outport"}
-
-
-def port_group_name(text: str) -> str:
-    """Return a text with only the characters that a match allows in the name of a port group."""
-    return re.sub("[^A-Za-z0-9_.]", "_", text)
 
 
 def one_of(field: str, values: list[str]) -> str:

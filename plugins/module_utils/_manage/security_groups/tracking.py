@@ -33,6 +33,12 @@ class Traffic(NamedTuple):
     ports: tuple[tuple[int, int], ...]
     peers: tuple[Any, ...]
 
+    def covers(self, protocol: str, port: int) -> bool:
+        """Whether the rule applies to a destination port."""
+        if self.protocol not in ("any", protocol):
+            return False
+        return not self.ports or any(first <= port <= last for first, last in self.ports)
+
 
 def check_tracking(members: Mapping[str, Sequence[str]], rules: Sequence[Traffic], notices: Notices) -> None:
     """Refuse rules of one port that take packets from each other.

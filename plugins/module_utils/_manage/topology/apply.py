@@ -25,6 +25,7 @@ from .options import Ownership
 from .plan import TreePlan
 from .planning import plan_topology
 from .record import Record
+from .snapshot import KnownRows
 
 
 @dataclass
@@ -60,6 +61,7 @@ class DocumentSource(NamedTuple):
     ownership: Ownership
     guards: Sequence[Operation] = ()
     journal: Optional[Journal] = None
+    known: KnownRows = {}
 
 
 def apply_topology(client: Client, nodes: list[Node], ownership: Ownership, **options: Any) -> TopologyOutcome:
@@ -230,7 +232,9 @@ def _plan_reliably(
     while True:
         try:
             document = source()
-            plan = plan_topology(client, document.nodes, replace(document.ownership, owned=owned), expected)
+            plan = plan_topology(
+                client, document.nodes, replace(document.ownership, owned=owned), expected, document.known
+            )
             if plan.changes:
                 from .outside import check_outside_addresses
 

@@ -12,7 +12,7 @@ from ..._base.errors import few
 from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import is_uuid
-from ..._ovn import marks
+from ..._ovn.network.row_marks import has_shared_mark, subnet_marks
 from ..._ovn.tables.columns import OWNER_KEY
 from .acl_scope import AclScope, is_guard_of_an_uplink, scope_of
 from .diff import RowChange
@@ -72,7 +72,7 @@ def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, prob
 def _edited_rows_of_others(owner: str, plan: TreePlan) -> list[Node]:
     """Return the existing rows that the plan changes, and that have no owner or another one."""
     not_own = [node for node in changed_nodes(plan) if not node.own and _mark_of(node) != owner]
-    return [node for node in not_own if not _is_repair(node, plan)]
+    return [node for node in not_own if not _is_repair(node, plan) and not plan.ownership.is_open_set(node)]
 
 
 def _mark_of(node: Node) -> Optional[str]:
@@ -81,7 +81,7 @@ def _mark_of(node: Node) -> Optional[str]:
 
 
 def _is_shared(node: Node) -> bool:
-    return node.row is not None and _mark_of(node) is None and marks.SHARED in node.row.values.get("external_ids", {})
+    return node.row is not None and _mark_of(node) is None and has_shared_mark(node.row.values.get("external_ids", {}))
 
 
 def _is_repair(node: Node, plan: TreePlan) -> bool:
@@ -136,7 +136,7 @@ def _stays_at_own_ports(added: Node, parent: Node, own_ports: Container[str], ow
     """Whether a row is what owners who share a switch put into it: a port, or an ACL for their own ports."""
     if parent.kind.entity.table != "Logical_Switch" or parent.row is None:
         return False
-    if marks.SUBNET in parent.row.values["external_ids"]:  # the subnet of a network is not for sharing
+    if subnet_marks(parent.row.values["external_ids"]):  # the subnet of a network is not for sharing
         return False
     if added.kind.entity.table != "ACL":
         return added.kind.entity.table == _PORTS

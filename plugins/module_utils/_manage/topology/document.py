@@ -15,6 +15,7 @@ from ..._base.errors import InvalidValue, OvsdbError, printable
 from ..._base.ovsdb.schema import is_uuid
 from ..._ovn.match.columns import matches_in
 from ..._ovn.match.task import Matches
+from ..._ovn.network.row_marks import has_rule_mark
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.declare import Child, Column
 from ..._ovn.tables.named import NAMED
@@ -204,9 +205,16 @@ class Problems:
 
     :param matches: collects and checks the match expressions; without it, they are not checked.
     :param wording: that of the module; by default, that of `topology`.
+    :param is_canonical: recognizes the rows and values that a program has generated, and that need no check.
     """
 
-    def __init__(self, matches: Optional[Matches] = None, wording: Optional[Wording] = None) -> None:
+    def __init__(
+        self,
+        matches: Optional[Matches] = None,
+        wording: Optional[Wording] = None,
+        is_canonical: Callable[[Any], bool] = lambda _value: False,
+    ) -> None:
+        self.is_canonical = is_canonical
         self.matches = matches
         self.wording = wording or Wording()
         self.found: list[DocumentProblem] = []  # the first errors
@@ -398,7 +406,7 @@ def _node(kind: Kind, given: Any, path: str, problems: Problems, by_uuid: bool) 
         problems.add(path, f"must be a dictionary, not {kind_of(given)}")
         return None
     earlier_errors = problems.count
-    if _is_plain(kind, given):
+    if problems.is_canonical(given) or _is_plain(kind, given):
         # rows that several others share get the columns of all descriptions
         columns = {**given} if kind.inline else given
         desired = Desired(kind.entity, columns=columns, children=_NOTHING, attachments=_NOTHING)
@@ -465,7 +473,7 @@ class _RowConverter:
     def _add_column(self, option: str, value: Any) -> None:
         entity = self._kind.entity
         column = self._kind.options[option]
-        if not _is_plain(self._kind, {option: value}):
+        if not self._problems.is_canonical(value) and not _is_plain(self._kind, {option: value}):
             try:
                 value = validate(entity, column, typed(column, value), self._suspects)
             except InvalidValue as e:
@@ -475,9 +483,13 @@ class _RowConverter:
         matches = self._problems.matches
         if matches:
             for key, text in matches_in(column, value):
-                direction = str(self._given.get("direction"))
-                check_match(matches, entity, column, text, self._path, direction, self._suspects, key)
+                check_match(matches, entity, column, text, self._path, self._direction(), self._suspects, key)
         put_option(column, value, self._columns, self._cleared)
+
+    def _direction(self) -> str:
+        """Return the direction for advice about a match. The user cannot edit the matches of a network's rules."""
+        ids = self._given.get("external_ids")
+        return "" if isinstance(ids, dict) and has_rule_mark(ids) else str(self._given.get("direction"))
 
     def _add_attachment(self, option: str, value: Any) -> None:
         try:

@@ -24,6 +24,7 @@ from ..rows.validate import refuse_incomplete
 from .claims import Claims, column_claim, is_key_of_others
 from .document import Node, Problems
 from .elsewhere import ColumnKey
+from .fast_path import as_stored
 from .kinds import ATTACHED, DYNAMIC_ADDRESSES, Kind
 from .owners import OwnedRow, describe
 
@@ -97,7 +98,7 @@ class ExactState:
         if table is None:
             table = self._tables[node.kind] = self._table(node.kind)
         created = _as_created(node)
-        if node.settled and {**table.blank, **created} == row.values:
+        if node.settled and {**table.blank, **as_stored(node, created, self._current, self._owner)} == row.values:
             return
         columns = self._columns(node, row, table, created)
         children = self._inline_rows(node, row, table)
@@ -169,8 +170,10 @@ class ExactState:
         kept = {*column.daemon_keys, *elsewhere, *map(column.canonical_key, elsewhere), *_keys_of_daemons(node)}
         keys = {key: value for key, value in wanted.items() if key not in kept}
         for key in actual:
+            if key in wanted or key in kept:
+                continue
             canonical = column.canonical_key(key) if column.key_check else key
-            if key in wanted or key in kept or canonical in wanted or canonical in kept:
+            if canonical in wanted or canonical in kept:
                 continue
             if not is_key_of_others(self._claims, table, "" if node.parent else node.label, column.name, key, actual):
                 keys[key] = None

@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 from typing import NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn import marks
+from ..._ovn.network.row_marks import has_shared_mark
 from ..._ovn.southbound.read import Row, native_rows, rows_of, with_external_id
 from ..._ovn.tables.columns import OWNER_KEY
 from .acl_scope import is_guard_of_an_uplink, scope_of
@@ -90,7 +90,7 @@ class _OwnerView:
         self._port_names = {port["name"] for port in ports}
         # A switch that neither an owner nor the networks have is another program's, and its rules cannot be told from
         # foreign ones.
-        known = (switch for switch in switches if _owner_of(switch) or marks.SHARED in switch["external_ids"])
+        known = (switch for switch in switches if _owner_of(switch) or has_shared_mark(switch["external_ids"]))
         self._switches = [switch for switch in known if not self._ports.isdisjoint(switch["ports"])]
 
     def _own_rows(self, table: str, *columns: str) -> list[Row]:

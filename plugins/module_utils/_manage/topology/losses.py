@@ -11,7 +11,12 @@ from typing import Any, Optional
 
 from ..._base.errors import InvalidValue, few
 from ..._base.ovsdb.client import MANY_UUIDS, Client, Select
-from ..._ovn.rule_marks import mark_of
+from ..._ovn.match.acl_terms import STOPS
+from ..._ovn.network.generated import router_filter_of
+from ..._ovn.network.names import RowNames, internal_group_of
+from ..._ovn.network.row_marks import subnet_marks
+from ..._ovn.network.rule_marks import marked_rule
+from ..._ovn.network.rule_text import rule_title
 from .diff import RowChange
 from .pruned_row import PrunedRow
 
@@ -72,6 +77,12 @@ def _named(rows: list[PrunedRow]) -> str:
     return ", ".join(f"{pruned.kind.entity.table} {pruned.label}" for pruned in rows[:LISTED]) + more
 
 
+def removes_subnets(changes: list[RowChange]) -> bool:
+    """Whether a plan removes a network's subnet, as undoing its creation does."""
+    removed = [change.before for change in changes if change.entity.table == "Logical_Switch" and change.after is None]
+    return any(switch and subnet_marks(switch.get("external_ids", {})) for switch in removed)
+
+
 def running_ports(client: Client, removed: Mapping[str, PrunedRow], only_workloads: bool) -> list[str]:
     """Return the names of the removed switch ports that are up."""
     is_up: Conditions = (("up", "==", True),)
@@ -80,13 +91,19 @@ def running_ports(client: Client, removed: Mapping[str, PrunedRow], only_workloa
     return sorted(removed[uuid].label for uuid in _matching(client, removed, "Logical_Switch_Port", is_up))
 
 
-def lost_protections(client: Client, removed: Mapping[str, PrunedRow], changes: list[RowChange]) -> Iterator[str]:
+def lost_protections(
+    client: Client, removed: Mapping[str, PrunedRow], changes: list[RowChange], network: Optional[str]
+) -> Iterator[str]:
     """Return warnings that name the removed rules that drop.
 
     A rule that goes with its parent, and is created again in another one, is not lost: this is how a switch gets a new
-    name. Neither is the ACL of a network's rule that gets other addresses.
+    name. Neither is a network's rule or filter that only gets other addresses.
+
+    :param network: the owner, if the `network` module has created its rows.
     """
-    rewritten = _acls_of_remaining_rules(changes)
+    titles = {change.uuid: _generated_title(change, network) for change in changes if change.after is None}
+    new_titles = {_generated_title(change, network) for change in changes if change.before is None}
+    rewritten = {uuid for uuid, title in titles.items() if title and title in new_titles}
     for table, actions, rules in _PROTECTIONS:
         uuids = []
         for action in actions:
@@ -97,17 +114,24 @@ def lost_protections(client: Client, removed: Mapping[str, PrunedRow], changes: 
         orphans = _removed_with_their_root(changes)
         created = _created_rules(changes, table, actions)
         lost = [uuid for uuid in uuids if uuid not in orphans or removed[uuid].label not in created]
-        if lost:
-            yield (
-                f"prune removes {rules}, so their traffic may pass: {few(sorted(removed[uuid].label for uuid in lost))}"
-            )
+        if labels := {titles.get(uuid) or removed[uuid].label for uuid in lost}:
+            yield f"prune removes {rules}, so their traffic may pass: {few(sorted(labels))}"
 
 
-def _acls_of_remaining_rules(changes: list[RowChange]) -> set[str]:
-    """Return the uuids of the removed ACLs that have the same rule in their mark as a new one."""
-    acls = [change for change in changes if change.entity.table == "ACL"]
-    new_rules = {mark_of(change.after) for change in acls if change.after and change.before is None} - {""}
-    return {change.uuid for change in acls if change.before and mark_of(change.before) in new_rules}
+def _generated_title(change: RowChange, network: Optional[str]) -> Optional[str]:
+    """Return the rule or filter of a network that a created or removed row belongs to, if this row stops packets."""
+    row = change.before or change.after or {}
+    if row.get("action") not in STOPS or "match" not in row:
+        return None
+    if rule := marked_rule(row):
+        return rule_title(rule, {})
+    if network is None:
+        return None
+    if change.entity.table == "ACL":
+        group = internal_group_of(network, change.where[1])
+        return group.title(network) if group else None
+    router_filter = router_filter_of(RowNames(network), row)
+    return router_filter.title(network) if router_filter else None
 
 
 def _removed_with_their_root(changes: list[RowChange]) -> set[str]:

@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import InvalidValue
-from ..._ovn import marks
+from ..._ovn.network.row_marks import subnet_marks
 from .claims import Claims, claims_from
-from .document import BACKUP, Problems
+from .document import BACKUP, Node, Problems
 from .elsewhere import ColumnKey, places
 from .footprint import Footprint
 from .journal import SiteId
@@ -64,6 +64,7 @@ class Ownership:
     :param joint_references: references between the rows of the owner and of its peers. Each side removes those that
         its document lacks, whichever has set them.
     :param open_switches: the names of the peers' switches that may get such references.
+    :param open_sets: the names of the peers' address sets in which the owner keeps its public addresses.
     :param wording: how messages name the rows and the task.
     """
 
@@ -85,12 +86,17 @@ class Ownership:
     repairs: frozenset[str] = frozenset()
     joint_references: Claims = frozenset()
     open_switches: frozenset[str] = frozenset()
+    open_sets: frozenset[str] = frozenset()
     wording: Wording = field(default_factory=Wording)
 
     @property
     def is_network(self) -> bool:
         """Whether a program has made the rows from a network, now or before their backup."""
         return self.derived or bool(self.restored and self.restored.is_network)
+
+    def is_open_set(self, node: Node) -> bool:
+        """Whether a row is an address set that a peer shares with the owner."""
+        return node.kind.entity.table == "Address_Set" and node.label in self.open_sets
 
 
 def ownership_of(
@@ -178,4 +184,4 @@ def _restored(document: Mapping[str, Any]) -> Restored:
 
 def _has_subnet_of_a_network(document: Mapping[str, Any]) -> bool:
     switches = document.get("logical_switches") or ()
-    return any(marks.SUBNET in (switch.get("external_ids") or ()) for switch in switches)
+    return any(subnet_marks(switch.get("external_ids") or {}) for switch in switches)

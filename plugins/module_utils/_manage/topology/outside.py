@@ -16,7 +16,7 @@ from typing import NamedTuple, Optional
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, parse_numbers, text_of
 from ..._base.errors import Conflict, few
 from ..._base.ovsdb.client import Client
-from ..._ovn import marks
+from ..._ovn.network.row_marks import workload_name
 from ..._ovn.tables.columns import OWNER_KEY
 from ..address_conflicts.model import AddressModel, Switch, option, permitted
 from ..address_conflicts.rows import BALANCER, NAT, PORT, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Row, Table
@@ -124,7 +124,7 @@ class _Holdings:
 
 def _permitted_subnets(port: Row) -> Iterator[SubnetRange]:
     """Return the sender addresses that port security permits. A workload of a network without it may use all."""
-    if marks.WORKLOAD in (port.get("external_ids") or {}) and not port.get("port_security"):
+    if workload_name(port.get("external_ids") or {}) and not port.get("port_security"):
         yield _ALL_ADDRESSES
     for entry in port.get("port_security") or ():
         yield from permitted(entry)

@@ -36,16 +36,16 @@ from .prune import Pruner
 from .pruned_row import PrunedRow
 from .references import find, references, refuse_without_vital_rows, texts
 from .rivals import refuse_rivals
-from .snapshot import Snapshot
+from .snapshot import KnownRows, Snapshot
 
 
 def plan_topology(
-    client: Client, nodes: list[Node], ownership: Ownership, expected: Optional[ExpectedRows] = None
+    client: Client, nodes: list[Node], ownership: Ownership, expected: Optional[ExpectedRows], known: KnownRows
 ) -> TreePlan:
     """Read the rows that the document concerns, and plan the changes."""
     planning = _Planning(client, nodes, ownership, expected)
     planning.check_release()
-    planning.find_existing_rows()
+    planning.find_existing_rows(known)
     planning.keep_values_of_others()
     if ownership.owner:
         planning.apply_ownership(ownership.owner)
@@ -91,10 +91,10 @@ class _Planning:
             _check_release(kind, rows, self._client.schema, self._problems)
         self._problems.raise_if_any()
 
-    def find_existing_rows(self) -> None:
+    def find_existing_rows(self, known: KnownRows) -> None:
         """Find the rows that the document refers to, its own existing rows, and those that prune removes."""
         ownership = self._ownership
-        snapshot = Snapshot(self._client, self._current, self._kinds, ownership.owner, ownership.exact)
+        snapshot = Snapshot(self._client, self._current, self._kinds, ownership.owner, ownership.exact, known)
         if ownership.owner and ownership.prune:  # it reads the owner's rows before all others
             self._pruner = Pruner(
                 client=self._client,
@@ -207,7 +207,7 @@ class _Planning:
             plan.unowned = added_by_hand(self._client, self._kinds, self._pruner.known, ownership.elsewhere)
             self._current.warnings += added_by_hand_warning(plan.unowned, ownership.wording)
             if ownership.restored is None:  # a backup has rows of others on purpose
-                self._current.warnings += rows_not_reset(self._kinds, plan.journal)
+                self._current.warnings += rows_not_reset(self._kinds, plan.journal, ownership)
 
     def _check_losses(self) -> None:
         if not self._removed:
@@ -223,7 +223,7 @@ class _Planning:
         if not self._removed:
             return
         from ..rows.removal import Removed, dependents, warnings
-        from .losses import lost_protections, running_ports
+        from .losses import lost_protections, removes_subnets, running_ports
 
         client = self._client
         ownership = self._ownership
@@ -232,14 +232,16 @@ class _Planning:
             problem = f"{dependent.names} still has a {dependent.table}, with which ovn-northd would stop"
             self._problems.add("prune", problem, f"remove the {dependent.table} first")
         self._current.warnings += warnings(client, gone, self._rewritten_columns())
-        self._plan.stopped_ports = running_ports(client, self._removed, only_workloads=ownership.is_network)
+        is_network = ownership.is_network or removes_subnets(self._plan.changes)
+        self._plan.stopped_ports = running_ports(client, self._removed, only_workloads=is_network)
         if self._plan.stopped_ports:
             self._current.warnings.append(
                 f"{ownership.wording.removes_ports} that are up, so their traffic stops: "
                 f"{few(self._plan.stopped_ports)}"
             )
         if not ownership.derived:
-            self._current.warnings += lost_protections(client, self._removed, self._plan.changes)
+            network = ownership.owner if is_network else None
+            self._current.warnings += lost_protections(client, self._removed, self._plan.changes, network)
 
     def _rewritten_columns(self) -> set[tuple[str, str]]:
         """Return the uuid and name of each column that the plan changes in an existing row."""

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain, repeat
 from typing import Any, NamedTuple, Optional
 
-from ..._base.errors import InvalidValue
+from ..._base.errors import GuardFailed, InvalidValue
 from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import MANY, MANY_UUIDS, Client, Select
 from ..._ovn.tables.columns import OWNER_KEY
@@ -23,6 +23,7 @@ from .document import Kinds, Node, Problems
 from .fast_path import is_settled
 from .kinds import DYNAMIC_ADDRESSES, Branch, Kind
 
+KnownRows = Mapping[str, Mapping[str, Mapping[str, Any]]]  # native values, by table and uuid
 MANY_NAMES = 40  # selects by name that take as long as one of the whole table
 
 
@@ -107,12 +108,15 @@ class Snapshot:
     """The rows that were read, by table and uuid.
 
     :param complete: the document describes the whole rows of the owner, so all their columns are read.
+    :param known: rows of the owner that the caller has just read, whose columns a scan need not read again.
     """
 
     def __init__(
-        self, client: Client, current: Current, kinds: Kinds, owner: Optional[str] = None, complete: bool = False
+        self, client: Client, current: Current, kinds: Kinds, owner: Optional[str], complete: bool, known: KnownRows
     ) -> None:
+        self._owner = owner
         self._complete = complete
+        self._known = known
         self._client = client
         self._schema = client.schema
         self._current = current
@@ -223,7 +227,7 @@ class Snapshot:
             problems.add(node.path, problem, "give them different names first, or set uuid")
         elif candidates:
             node.row = row = candidates[0]
-            node.settled = not inline and not shared and is_settled(node, row, self._schema)
+            node.settled = not inline and not shared and is_settled(node, row, self._schema, self._current, self._owner)
             table = node.kind.entity.table
             if table in self._referred:
                 for name in node.names:
@@ -285,11 +289,21 @@ class Snapshot:
     def whole(self, kind: Kind) -> list[Select]:
         """Return the selects that read a whole table.
 
-        The first has most columns. Each other one has one column of the rows that do not have its usual value.
+        The first has most columns; it is split in two if the owner's rows are partly known. Each other one has one
+        column of the rows that do not have its usual value.
         """
         table = kind.entity.table
         usual = self._usual(kind)
-        selects = [Select(table, (), tuple(name for name in self.columns(kind) if name not in usual))]
+        columns = tuple(name for name in self.columns(kind) if name not in usual)
+        selects = [Select(table, (), columns)]
+        if reused := self._reused_columns(kind):
+            mark = ["map", [[OWNER_KEY, self._owner]]]
+            selects = [
+                Select(
+                    table, (("external_ids", "includes", mark),), tuple(name for name in columns if name not in reused)
+                ),
+                Select(table, (("external_ids", "excludes", mark),), columns),
+            ]
         for name, value in usual.items():
             wire = self._schema.column(table, name).to_wire(value)
             selects.append(Select(table, ((name, "!=", wire),), ("_uuid", name)))
@@ -313,6 +327,8 @@ class Snapshot:
         """Store a whole table, given the results of its selects. This empties them."""
         table = kind.entity.table
         usual = self._usual(kind)
+        if reused := self._reused_columns(kind):
+            self._keep_known(table, results.pop(0), reused, usual)
         all_rows, *unusual_rows = results
         self._whole.add(table)
         self.keep(table, all_rows, usual)
@@ -320,6 +336,22 @@ class Snapshot:
             column = self._schema.column(table, name)
             for wire in wires:
                 self.rows[table][wire["_uuid"][1]].values[name] = column.to_native(wire[name])
+
+    def _reused_columns(self, kind: Kind) -> set[str]:
+        rows = self._known.get(kind.entity.table)
+        if not rows:
+            return set()
+        return set(self.columns(kind)).difference(self._usual(kind)).intersection(*rows.values())
+
+    def _keep_known(self, table: str, wires: list[dict[str, Any]], reused: set[str], usual: dict[str, Any]) -> None:
+        rows = self.rows.setdefault(table, {})
+        for uuid, values in self._schema.rows(table, wires):
+            known = self._known[table].get(uuid)
+            if known is None:
+                raise GuardFailed(f"another run has changed the rows of {self._owner}", object=self._owner)
+            for name in reused:
+                values[name] = known[name]
+            rows[uuid] = StoredRow(uuid, {**usual, **values})
 
     def fetch(self, kind: Kind, uuids: list[str]) -> None:
         """Read rows by uuid."""

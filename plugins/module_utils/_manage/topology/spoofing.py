@@ -5,15 +5,19 @@
 
 from __future__ import annotations
 
-import ipaddress
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
-from typing import Any, Optional
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
 
+from ..._base.address_ranges import EVERYTHING, AddressRanges
+from ..._base.addresses import version_of_text
+from ..._ovn.routes import RouterRows, Row, behind, gateway_ports, routes_of
 from .document import Node, walk
 
-_TRUSTED = re.compile(r"\bip[46]\.src\s*==\s*(\{[^}]*\}|[^\s&|)]+)")
+_SOURCES = re.compile(r"\bip([46])\.src\s*==\s*(\{[^}]*\}|[^\s&|)]+)")
+_NEGATED = re.compile(r"\bip([46])\.src\s*!=")
+_OUTPORT = re.compile(r'\boutport\s*==\s*"[^"]*"')
 
 
 def spoofing_warnings(roots: Iterable[Node]) -> Iterator[str]:
@@ -26,13 +30,15 @@ def spoofing_warnings(roots: Iterable[Node]) -> Iterator[str]:
     if not trusted or not router_ports:
         return
     outside_names = _router_ports_in_physical_networks(tables["Logical_Switch_Port"])
-    inside_ports = [port for port in router_ports if _values(port).get("name") not in outside_names]
+    address_sets = {f"${node.label}": _values(node).get("addresses") for node in tables["Address_Set"]}
     for port in router_ports:
         if _values(port).get("name") not in outside_names:
             continue
-        inside_networks = _networks_of(inside_ports, router=port.parent)
-        dropped = _dropped_matches(tables["Logical_Router_Policy"], router=port.parent)
-        for match in _missing_policies(_values(port).get("name"), inside_networks, trusted, dropped):
+        name = _values(port)["name"]
+        router = RouterRows(_beside(port, router_ports), _beside(port, tables["Logical_Router_Static_Route"]))
+        inside = behind(routes_of(router), {*outside_names, *gateway_ports(router.ports)})
+        dropped = _dropped_sources(name, _beside(port, tables["Logical_Router_Policy"]), address_sets)
+        for match in _missing_policies(name, inside, trusted, dropped):
             yield (
                 f"{port.path}: hosts in the physical network can spoof addresses behind the router, "
                 f"which ACLs trust; add a policy that drops {match}"
@@ -40,18 +46,23 @@ def spoofing_warnings(roots: Iterable[Node]) -> Iterator[str]:
 
 
 def _values(node: Node) -> dict[str, Any]:
-    return {**node.desired.identity, **node.desired.columns}
+    return {**node.desired.identity, **node.desired.columns, **node.desired.children}
 
 
-def _trusted_sources(acls: list[Node]) -> list[str]:
-    sources: list[str] = []
-    for acl in acls:
-        if str(_values(acl).get("action")).startswith("allow"):
-            sources += _sources(acl)
-    return sources
+def _beside(port: Node, nodes: list[Node]) -> list[Row]:
+    """Return the rows that belong to the same router as a port."""
+    return [_values(node) for node in nodes if node.parent is port.parent]
 
 
-def _router_ports_in_physical_networks(switch_ports: list[Node]) -> set[Optional[str]]:
+def _trusted_sources(acls: list[Node]) -> AddressRanges:
+    sources: set[str] = set()
+    for acl in map(_values, acls):
+        if str(acl.get("action")).startswith("allow"):
+            sources.update(_sources(str(acl.get("match", "")), {}))
+    return AddressRanges.of_texts(sources)
+
+
+def _router_ports_in_physical_networks(switch_ports: list[Node]) -> set[str]:
     """Return the names of the router ports at switches with a localnet port."""
     links = [port for port in switch_ports if port.desired.columns.get("type") in ("localnet", "router")]
     physical_switches = {port.parent for port in links if port.desired.columns["type"] == "localnet"}
@@ -59,53 +70,36 @@ def _router_ports_in_physical_networks(switch_ports: list[Node]) -> set[Optional
     for port in links:
         if port.parent in physical_switches:
             options = port.desired.columns.get("options") or {}
-            names.add(options.get("router-port"))
+            names.add(options.get("router-port", ""))
     return names
 
 
-def _networks_of(router_ports: list[Node], router: Optional[Node]) -> list[str]:
-    networks = set()
-    for port in router_ports:
-        if port.parent is router:
-            for address in _values(port).get("networks") or ():
-                networks.add(str(ipaddress.ip_interface(address).network))
-    return sorted(networks)
+def _dropped_sources(port: str, policies: list[Row], address_sets: Mapping[str, Any]) -> AddressRanges:
+    """Return the sources that policies drop at a port. A negated address may cover all of them."""
+    sources: list[str] = []
+    for policy in policies:
+        match = str(policy.get("match", ""))
+        if policy.get("action") == "drop" and f'"{port}"' in _OUTPORT.sub("", match):
+            sources += _sources(match, address_sets)
+            sources += [EVERYTHING[int(version)].text for version in _NEGATED.findall(match)]
+    return AddressRanges.of_texts(sources)
 
 
-def _dropped_matches(policies: list[Node], router: Optional[Node]) -> list[str]:
-    of_router = [_values(policy) for policy in policies if policy.parent is router]
-    return [policy["match"] for policy in of_router if policy.get("action") == "drop"]
-
-
-def _missing_policies(port: Any, inside_networks: list[str], trusted: list[str], dropped: list[str]) -> Iterator[str]:
+def _missing_policies(port: str, inside: list[str], trusted: AddressRanges, dropped: AddressRanges) -> Iterator[str]:
     """Return the matches that a router must drop at an outside port, one for each IP version."""
     for version in (4, 6):
-        field = f"ip{version}.src"
-        networks = [network for network in inside_networks if ipaddress.ip_network(network).version == version]
-        if not any(_contains(networks, source) for source in trusted):
-            continue
-        if not any(f'"{port}"' in match and field in match for match in dropped):
-            yield f'inport == "{port}" && {field} == {{{", ".join(networks)}}}'
+        cidrs = sorted(cidr for cidr in inside if version_of_text(cidr) == version)
+        if (AddressRanges.of_texts(cidrs) & trusted) - dropped:
+            yield f'inport == "{port}" && ip{version}.src == {{{", ".join(cidrs)}}}'
 
 
-def _sources(acl: Node) -> Iterator[str]:
-    """Return the addresses and the names of address sets that an ACL compares with the source of a packet."""
-    match = str(_values(acl).get("match", ""))
+def _sources(match: str, address_sets: Mapping[str, Any]) -> Iterator[str]:
+    """Return the addresses with which a match compares the source. An unknown address set may contain any."""
     if ".src" not in match:  # much faster than the pattern
         return
-    for operand in _TRUSTED.findall(match):
-        yield from re.split(r"[\s,]+", operand.strip("{} "))
-
-
-def _contains(networks: list[str], source: str) -> bool:
-    """Whether an address is in one of the networks. An address set may have such addresses."""
-    if source.startswith("$"):
-        if not networks:
-            return False
-        suffix_of_other_version = "_ip4" if ":" in networks[0] else "_ip6"
-        return not source.endswith(suffix_of_other_version)
-    try:
-        address = ipaddress.ip_network(source, strict=False)
-    except ValueError:
-        return False
-    return any(address.overlaps(ipaddress.ip_network(network)) for network in networks)
+    for version, operand in _SOURCES.findall(match):
+        for word in re.split(r"[\s,]+", operand.strip("{} ")):
+            if word.startswith("$"):
+                yield from address_sets.get(word) or [EVERYTHING[int(version)].text]
+            else:
+                yield word

@@ -13,6 +13,7 @@ from ..rows.other_owners import is_marked
 from .document import Kinds, Node
 from .elsewhere import ColumnKey
 from .journal import Journal
+from .options import Ownership
 from .owners import describe
 from .ownership import has_values, listed_owners, owner_of
 from .shared import is_shared
@@ -59,12 +60,12 @@ def added_by_hand_warning(rows: list[str], wording: Wording) -> Iterator[str]:
         yield f"{problem}; {wording.remedy_for_unowned_rows}"
 
 
-def rows_not_reset(kinds: Kinds, journal: Journal) -> Iterator[str]:
+def rows_not_reset(kinds: Kinds, journal: Journal, ownership: Ownership) -> Iterator[str]:
     """Warn about existing rows of the document that are not the owner's."""
     without_owner = []
     of_other_owners = []
     for node in _rows_of_others(kinds):
-        if node.row is None or node.written is None:
+        if node.row is None or node.written is None or ownership.is_open_set(node):
             continue
         owner = owner_of(node, node.row, {} if node.kind.has_owner else listed_owners(journal.keys))
         name = f"{node.kind.entity.table} {node.label}"

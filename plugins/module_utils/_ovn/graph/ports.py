@@ -18,7 +18,7 @@ with contextlib.suppress(ImportError):
 from ..._base.addresses import is_address, link_local, parse_entry
 from ..._base.errors import NotFound
 from ..._base.ovsdb.client import Client, Select
-from ..peer_consents import PeerConsent, consents_of
+from ..network.peer_consents import PeerConsent, consents_of
 from ..southbound.ports import DATAPATHS, UNKNOWN_DATAPATH, DatapathInfo, datapath_of, datapath_uuid
 from ..southbound.read import native_rows, where
 from .dhcp import Routes, dhcp_routes

@@ -10,3 +10,4 @@ NO_DEFAULT = "no_default_drop"
 CONTRADICTING = "contradicting_rules"
 CHECKS = (NO_DEFAULT, CONTRADICTING)  # the values of the option `refuse`
 RULE_PRIORITY = 1002  # of the ACLs with which security groups allow packets
+DEFAULT_DENY_PRIORITY = 1001  # of the ACLs that drop all other packets

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import ips_of
-from .. import marks
+from ..network.row_marks import peer_name
 
 Row = Mapping[str, Any]
 NAMED = 20  # ports of a switch that are shown by name; more become one part with their number
@@ -124,8 +124,7 @@ def _connect_peers(picture: Graph, document: Row, router_ports: Mapping[str, _Ro
 
 def _peer_network(port: Row) -> Optional[str]:
     """Return the other network, if a router port stands for an entry in `peers`."""
-    network: Optional[str] = (port.get("external_ids") or {}).get(marks.PEER)
-    return network
+    return peer_name(port.get("external_ids") or {})
 
 
 def _rows(parent: Row, option: str) -> list[Row]:

@@ -8,9 +8,12 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable
+from typing import Any
 
 from ..._base.addresses import macs_of
 from ..._base.ovsdb.excerpt import VersionedRow
+from ..network.rule_marks import marked_rule
+from ..network.rule_records import EndKind
 from .island import numbers_of
 
 _IPV4 = re.compile(r"\d+\.\d+\.\d+\.\d+")
@@ -31,7 +34,7 @@ class Mentions:
 
     def addresses(self) -> tuple[set[int], set[str]]:
         """Return the IP addresses and the MAC addresses in any column."""
-        text = json.dumps([row.wire for row in self._rows])
+        text = json.dumps([_as_written(row) for row in self._rows])
         with_colons = set(_WITH_COLONS.findall(text))
         return numbers_of({*_IPV4.findall(text), *with_colons}), set(macs_of(with_colons))
 
@@ -55,6 +58,17 @@ class Mentions:
             for mapping in (row["ip_port_mappings"] or {}).values():
                 names.add(mapping.partition(":")[0])
         return names
+
+
+def _as_written(row: VersionedRow) -> dict[str, Any]:
+    """Return a row without the addresses that a network has calculated for a rule. Its mark has the written ones.
+
+    The prefixes around the network's own public addresses begin at those of its neighbors, but do not mean them.
+    """
+    rule = marked_rule({"external_ids": row["external_ids"]}) if row.table == "ACL" else None
+    if rule is None or any(end.kind is EndKind.ADDRESS_SET for end in rule.ends | rule.excepted):
+        return row.wire
+    return {**row.wire, "match": ""}
 
 
 def quoted_names(text: str) -> set[str]:

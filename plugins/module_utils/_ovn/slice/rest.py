@@ -9,9 +9,9 @@ from collections.abc import Iterable
 
 from ..._base.addresses import is_link_local, text_of
 from ..._base.ovsdb.client import Select
-from .. import marks
 from ..graph.names import GROUP, LOAD_BALANCER, SUBNET, WORKLOAD, NameKind
 from ..graph.omitted import Omitted
+from ..network.row_marks import uplink_marks
 from ..southbound.read import all_rows
 from .northbound import NorthboundSlice
 from .outline import ROUTER
@@ -29,8 +29,9 @@ def note_rest(*slices: NorthboundSlice, with_names: bool = True) -> None:
     gateways = {row["chassis_name"] for row in all_rows(first.outline.client, *_GATEWAYS)}
     gateways.update(router["options"].get("chassis") for router in routers)
     kept = first.datapaths
-    uplinks = {router["external_ids"].get(marks.UPLINK) for router in routers if router.uuid not in kept}
-    omitted = Omitted(_neighbors(first), uplinks=sorted(uplinks - {None}), gateways=sorted(gateways - {None}))
+    uplinks = [uplink_marks(router["external_ids"]) for router in routers if router.uuid not in kept]
+    switches = {uplink.switch for uplink in uplinks if uplink}
+    omitted = Omitted(_neighbors(first), uplinks=sorted(switches), gateways=sorted(gateways - {None}))
     if with_names:
         for kind in (WORKLOAD, GROUP, SUBNET, LOAD_BALANCER):
             omitted.names[kind.mark] = sorted(_names_in(slices, kind) & _names_outside(first, kind))
@@ -45,7 +46,7 @@ def _neighbors(part: NorthboundSlice) -> dict[str, list[str]]:
         for link in island.links:
             alone = part.outline.router_alone(link) if len(island.links) > 1 else island
             router = part.outline.datapaths[part.outline.datapath_of[link.router_port.uuid]]
-            noun = "network" if marks.UPLINK in router["external_ids"] else "router"
+            noun = "network" if uplink_marks(router["external_ids"]) else "router"
             addresses = neighbors.setdefault(f"{noun} {router['name'] or router.uuid}", [])
             addresses += [text_of(address) for address in alone.outside_addresses if not is_link_local(address)]
     return neighbors

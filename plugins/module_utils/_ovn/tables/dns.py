@@ -15,7 +15,7 @@ from .forms import Form, unless
 from .named import NAME
 from .service_keys import RESOLVER
 
-_LABEL = re.compile(r"[^\s,.:]{1,63}")
+_LABELS = re.compile(r"[^\s,.:]{1,63}(?:\.[^\s,.:]{1,63})*")
 _REVERSE = (".in-addr.arpa", ".ip6.arpa")
 
 
@@ -23,8 +23,7 @@ def _name(text: str) -> str:
     name = text[:-1].lower() if text.endswith(".") else text.lower()
     if not name.isascii():
         raise ValueError(f'"{text}" must consist of ASCII characters; write other letters in Punycode, with xn--')
-    labels = name.split(".")
-    if len(name) > 253 or labels[-1].isdigit() or not all(map(_LABEL.fullmatch, labels)):
+    if len(name) > 253 or name.rpartition(".")[2].isdigit() or not _LABELS.fullmatch(name):
         raise ValueError(f'"{text}" is not a valid domain name, such as web-1.example.org')
     return name
 

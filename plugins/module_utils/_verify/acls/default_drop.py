@@ -10,12 +10,12 @@ from functools import cached_property
 from typing import Optional
 
 from ..._base.errors import few
-from ..._ovn import marks
 from ..._ovn.command import Command, nbctl
 from ..._ovn.match.acl_terms import RULE_PRIORITY, STOPS
 from ..._ovn.match.contents import fields_in, parsed
 from ..._ovn.match.parser import excerpt
-from ..._ovn.rule_marks import mark_of
+from ..._ovn.network.row_marks import security_group_name, workload_name
+from ..._ovn.network.rule_marks import mark_of
 from ..._ovn.tables.columns import OWNER_KEY
 from .nearest import Miss, MissKind, NearestAcl, nearest_acl
 from .stored import StoredAcl, StoredAcls
@@ -156,8 +156,9 @@ class DefaultDrop:
             return []
         groups = []
         for port_group, external_ids in self.acls.port(self.packet.port).groups.items():
-            if marks.SECURITY_GROUP in external_ids and port_group.startswith(f"{self.drop.parent}_"):
-                groups.append(external_ids[marks.SECURITY_GROUP])
+            group = security_group_name(external_ids)
+            if group and port_group.startswith(f"{self.drop.parent}_"):
+                groups.append(group)
         return sorted(groups)
 
     def _is_in_same_stage(self, acl: StoredAcl) -> bool:
@@ -166,7 +167,7 @@ class DefaultDrop:
     def _miss_text(self, acl: StoredAcl, miss: Miss) -> str:
         if miss.kind is MissKind.NOT_A_MEMBER and miss.subject in self.acls.security_groups:
             return f"{self._workload} is not in the group {self.acls.security_groups[miss.subject]}"
-        if miss.kind is MissKind.TERM and self.acls.rule_title(acl):
+        if miss.kind is MissKind.TERM and self.acls.rule(acl):
             fields = fields_in(miss.subject)
             if fields & _ADDRESS_FIELDS:
                 return f"{self.peer} is not among its {'sources' if self.packet.arrives else 'destinations'}"
@@ -179,7 +180,7 @@ class DefaultDrop:
         """Return where the user has written the security groups."""
         port = self.acls.port(self.packet.port)
         owner = port.groups.get(prefix, {}).get(OWNER_KEY)
-        if marks.WORKLOAD in port.external_ids and owner == port.external_ids.get(OWNER_KEY):
+        if workload_name(port.external_ids) and owner == port.external_ids.get(OWNER_KEY):
             keys = " or ".join(f"security_groups.{group}" for group in self._security_groups)
             return f"{keys} of the network {owner}"
         groups = " or ".join(self._security_groups)

@@ -8,19 +8,19 @@ from __future__ import annotations
 from functools import cached_property
 from typing import NamedTuple, Optional
 
-from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn import marks
 from ..._ovn.graph.ports import Row
 from ..._ovn.match.lexer import GROUP, NUMBER, NumberToken, tokens
 from ..._ovn.match.parser import excerpt
 from ..._ovn.match.tree import Name
-from ..._ovn.rule_phrases import end_text, traffic_text
-from ..._ovn.rule_records import rule_of
+from ..._ovn.network.row_marks import security_group_name, workload_name
+from ..._ovn.network.rule_marks import any_rule_of
+from ..._ovn.network.rule_records import RuleRecord
+from ..._ovn.network.rule_text import rule_title
+from ..._ovn.network.titles import RowTitles
 from ..._ovn.southbound.read import all_rows, by_uuid, native_rows, rows_of, where
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.named import label_of
-from ..trace.written_rules import written_rule
 from .terms import Value, covers
 
 _PORTS = Select("Logical_Switch_Port", (), ("_uuid", "external_ids"))
@@ -79,6 +79,7 @@ class StoredAcls:
     def __init__(self, northbound: Client, southbound: Client) -> None:
         self._northbound = northbound
         self._southbound = southbound
+        self._titles = RowTitles(northbound)
         self._ports: dict[str, GroupsOfPort] = {}
         self._acls: dict[str, Row] = {}
         self._sets: dict[str, Optional[list[NumberToken]]] = {}
@@ -90,7 +91,7 @@ class StoredAcls:
     @cached_property
     def security_groups(self) -> dict[str, str]:
         """The security group of each port group that stands for one."""
-        names = {name: group["external_ids"].get(marks.SECURITY_GROUP) for name, group in self._groups.items()}
+        names = {name: security_group_name(group["external_ids"]) for name, group in self._groups.items()}
         return {port_group: name for port_group, name in names.items() if name}
 
     def port(self, name: str) -> GroupsOfPort:
@@ -101,7 +102,7 @@ class StoredAcls:
 
     def workload(self, port: str) -> str:
         """Return the name that the user has given to a port."""
-        return self.port(port).external_ids.get(marks.WORKLOAD, port)
+        return workload_name(self.port(port).external_ids) or port
 
     def allowing_near(self, port_name: str) -> list[StoredAcl]:
         """Return the allowing ACLs of a port's switch and groups, and of the other groups of their owners."""
@@ -143,19 +144,15 @@ class StoredAcls:
 
     def title(self, acl: StoredAcl) -> str:
         """Return an ACL in the words in which the user has written it, without an article."""
-        return self.rule_title(acl) or f"ACL {excerpt(label_of('ACL', acl.columns))} of {acl.parent}"
+        if title := self._titles.of_acl(acl.columns, acl.parent):
+            return title
+        if rule := self.rule(acl):  # of the security_groups filter
+            return rule_title(rule, {})
+        return f"ACL {excerpt(label_of('ACL', acl.columns))} of {acl.parent}"
 
-    def rule_title(self, acl: StoredAcl) -> Optional[str]:
-        """Return the rule of a security group that an ACL stands for; `None` for another ACL."""
-        written = written_rule(acl.columns)
-        if written or acl.parent not in self.security_groups:
-            return written
-        rule = rule_of(acl.columns, acl.parent, self.security_groups)
-        if rule is None:
-            return None
-        ends = few(map(end_text, sorted(rule.ends))) or "anywhere"
-        preposition = "from" if rule.is_ingress else "to"
-        return f'rule "{traffic_text(rule)} {preposition} {ends}" of group {rule.group}'
+    def rule(self, acl: StoredAcl) -> Optional[RuleRecord]:
+        """Return the security group rule that an ACL stands for; `None` for another ACL."""
+        return any_rule_of(acl.columns, acl.parent, self.security_groups)
 
 
 def _numbers(addresses: list[str]) -> list[NumberToken]:

@@ -58,9 +58,11 @@ def with_labels(expected: Row, networks: Sequence[CompiledNetwork], changed: Opt
         if not expected[end]:
             continue
         labeled[end] = []
-        for name in expected[end]:
-            for network in networks:
-                labeled[end] += network.labels.meant_by(name, changed)
+        for network in networks:
+            labels: set[str] = set()
+            for name in expected[end]:
+                labels |= network.labels.meant_by(name, changed)
+            labeled[end] += labels | network.labels.covered_with_internal_groups(labels, network.workload_ports)
     return labeled
 
 

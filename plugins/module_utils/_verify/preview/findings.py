@@ -51,9 +51,14 @@ class CompiledNetwork(NamedTuple):
     labels: Labels
     witness: Witness
 
+    @property
+    def workload_ports(self) -> frozenset[str]:
+        """The ports that can send and receive."""
+        return frozenset(name for name, port in self.model.ports.items() if port.type in ("", "localport"))
+
     def ends(self, connection: PortConnection | Move) -> Row:
         """Return the names of the senders and receivers of a connection."""
-        known = frozenset(name for name, port in self.model.ports.items() if port.type in ("", "localport"))
+        known = self.workload_ports
         return {"from": self.labels.of(connection.senders, known), "to": self.labels.of(connection.receivers, known)}
 
 

@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn import marks
 from ..._ovn.graph.names import GROUP, INTERNET, SUBNET, WORKLOAD, Names, network_of
-from ..._ovn.peer_consents import consents_of
+from ..._ovn.network.names import internal_group_of
+from ..._ovn.network.peer_consents import consents_of
+from ..._ovn.network.row_marks import uplink_marks
 from ..._ovn.southbound.read import native_rows
 
 _ROUTERS = Select("Logical_Router", (), ("external_ids",))
@@ -40,6 +41,7 @@ class Labels:
         self._networks = {label: names.network_of_port(port) for port, label in names.of_ports.items()}
         self._consents = consents_of(native_rows(northbound, _ROUTER_PORTS)[0])
         self._groups: list[_PortGroup] = []
+        self._internal_groups: dict[str, frozenset[str]] = {}  # never shown, but `expected` can name them
         for kind in _PREFIXES:
             for row in names.rows(kind):
                 label = row["name"]
@@ -49,19 +51,16 @@ class Labels:
                     self._networks[label] = network
                     short_name = row["external_ids"][kind.mark]
                     self._add_aliases(label, [row["name"], short_name, f"{network}/{short_name}"])
-                is_internal = network in networks and label == f"{network}_sg"  # the user has not named this one
-                if label and not is_internal:
-                    self._add_group(label, row["ports"], ports)
+                members = frozenset(ports[uuid] for uuid in row["ports"] if uuid in ports)
+                if kind is GROUP and network in networks and internal_group_of(network, label):
+                    self._internal_groups[label] = members
+                elif label and len(members) > 1:
+                    self._groups.append(_PortGroup(label, members))
         self._groups.sort(key=lambda group: -len(group.members))
 
     def _add_aliases(self, label: str, aliases: Iterable[str]) -> None:
         for alias in aliases:
             self._aliases.setdefault(alias, set()).add(label)
-
-    def _add_group(self, label: str, uuids: Iterable[str], names_by_uuid: dict[str, str]) -> None:
-        members = frozenset(names_by_uuid[uuid] for uuid in uuids if uuid in names_by_uuid)
-        if len(members) > 1:
-            self._groups.append(_PortGroup(label, members))
 
     def meant_by(self, name: str, network: Optional[str]) -> set[str]:
         """Return the labels that a name in the option `expected` stands for.
@@ -73,6 +72,20 @@ class Labels:
             prefix, space, short_name = name.rpartition(" ")
             labels.add(f"{prefix}{space}{network}/{short_name}")
         return labels
+
+    def covered_with_internal_groups(self, labels: Collection[str], known: frozenset[str]) -> set[str]:
+        """Return the labels of all ports and groups that some labels cover, if one of them is an internal group.
+
+        :param known: the ports that can send and receive.
+        """
+        if self._internal_groups.keys().isdisjoint(labels):
+            return set()
+        ports = {port for port in known if self._ports.get(port, port) in labels}
+        for label, members in [*self._internal_groups.items(), *self._groups]:
+            if label in labels:
+                ports |= members & known
+        groups = {label for label, members in self._groups if members & known and members & known <= ports}
+        return groups | {self._ports.get(port, port) for port in ports}
 
     def of_neighbors(self, network: str) -> set[str]:
         """Return the labels in all other networks, except in the peers of one."""
@@ -97,7 +110,7 @@ class Labels:
 def _internet(northbound: Client, names: Names) -> dict[str, str]:
     """Return the label of the port to the internet, if all networks have the same uplink."""
     routers, localnets = native_rows(northbound, _ROUTERS, _LOCALNETS)
-    uplinks = {row["external_ids"].get(marks.UPLINK) for row in routers}
+    uplinks = {uplink.switch for row in routers if (uplink := uplink_marks(row["external_ids"]))}
     uplinks.update(names.omitted.uplinks)
     members = set()
     for switch in names.rows(SUBNET):

@@ -10,10 +10,10 @@ from ipaddress import ip_address
 from typing import Optional
 
 from ..._base.errors import InvalidValue, NotFound
-from ..._ovn import marks
 from ..._ovn.graph.names import GROUP, INTERNET, LOAD_BALANCER, SUBNET, WORKLOAD, Names
 from ..._ovn.graph.ports import Network, Row, is_address
 from ..._ovn.name_ranges import names_in_range
+from ..._ovn.network.row_marks import workload_marks
 from ..._ovn.values import InvalidPolicy
 from .internet import Internet, PublicEndpoint, endpoints
 
@@ -161,7 +161,8 @@ class Ends:
     def _floating(self, name: str, where: str) -> End:
         row = self.names.find(WORKLOAD, name, where)[0]
         floating_ips: list[PublicEndpoint] = []
-        for word in row["external_ids"].get(marks.FLOATING_IPS, "").split():
+        workload = workload_marks(row["external_ids"])
+        for word in workload.floating_ips if workload else ():
             floating_ips += endpoints(word, None)
         if not floating_ips:
             raise NotFound(

@@ -9,7 +9,7 @@ import json
 from typing import Optional
 
 from ..._ovn.graph.ports import Network, Row
-from ..._ovn.peer_consents import PeerConsent
+from ..._ovn.network.peer_consents import PeerConsent
 from ..trace.parse import Output, Step
 from ..trace.verdict import DELIVERED, DROPPED, UNRESOLVED, DropKind, Verdict
 

@@ -56,7 +56,7 @@ class UnmetWords:
         allowing = [acl for acl in map(_acl_of, rows) if acl and acl.columns["action"].startswith("allow")]
         if not self._acls or not allowing:
             return None
-        of_groups = list(filter(self._acls.rule_title, allowing))
+        of_groups = list(filter(self._acls.rule, allowing))
         if of_groups and not allowing[-1].columns["priority"]:  # with this, a network only turns tracking on
             allowing = of_groups
         return self._acls.title(allowing[-1])

@@ -15,11 +15,11 @@ from collections.abc import Iterable
 from typing import Any
 
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn.network.titles import RowTitles
 from ..._ovn.southbound.read import native_rows, of_uuid
 from ..._ovn.tables.named import label_of
 from .parse import FlowKey, Step
 from .shared_flows import OwnRules
-from .written_rules import written_rule
 
 Row = dict[str, Any]
 FLOWS = Select("Logical_Flow", (), ("_uuid", "external_ids"))
@@ -100,9 +100,8 @@ def rows_of(northbound: Client, steps: list[Step], of_flow: dict[str, str]) -> d
 
 def title_of(row: Row) -> str:
     """Return a row of `rows_of` for people: its table, its name, and that of its parent, or else the user's rule."""
-    rule = written_rule(row["row"]) if row["table"] == "ACL" else None
-    if rule:
-        return rule
+    if "title" in row:
+        return str(row["title"])
     title = f"{row['table']} {row['name']}"
     return f"{title} of {row['of']['name']}" if row["of"] else title
 
@@ -180,4 +179,16 @@ def read_rows(northbound: Client, keys: Iterable[tuple[str, str]]) -> dict[tuple
     for child, select, parents in zip(children, parent_selects, results[len(ordered) :]):
         if parents and child in rows:
             rows[child]["of"] = {"table": select.table, "name": parents[-1]["name"]}
+    _add_titles(RowTitles(northbound), rows.values())
     return rows
+
+
+def _add_titles(titles: RowTitles, rows: Iterable[Row]) -> None:
+    for row in rows:
+        title = None
+        if row["table"] == "ACL" and row["of"]:
+            title = titles.of_acl(row["row"], row["of"]["name"])
+        elif row["table"] == "Logical_Router_Policy":
+            title = titles.of_policy(row["row"])
+        if title:
+            row["title"] = title

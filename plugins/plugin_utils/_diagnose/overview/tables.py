@@ -255,7 +255,9 @@ class Overview:
         tables = []
         for holder in self.result["acls"]:
             rows = _rules(holder)
-            if rows or holder["kind"] == "security_group":
+            if rows and holder.get("purpose"):
+                tables.append(Table(columns, rows, holder["purpose"], "Built-in", holder["workloads"]))
+            elif rows or holder["kind"] == "security_group":
                 tables.append(Table(columns, rows, holder["name"], _KINDS[holder["kind"]], holder["workloads"]))
         return tables
 
@@ -349,6 +351,8 @@ def _rule(rule: Row) -> Sequence[Cell]:
     packets = [f"{', '.join(part['services'])} {word} {', '.join(part['peers'])}" for part in rule["traffic"]]
     if rule.get("origin") == "unmatched":
         packets = [FixedText("unmatched: all that no rule allows")]
+    elif rule.get("text"):
+        packets = [rule["text"]]
     elif not packets:
         packets = [Match(rule["match"])]
 

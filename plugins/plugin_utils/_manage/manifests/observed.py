@@ -14,7 +14,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import chain
 from typing import Any, NamedTuple
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row, port_group_name
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.names import port_group_name
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import expect, known, listed
 
 _ENDS = {"egress": ("from", "to"), "ingress": ("to", "from")}  # the own end and that of the peer

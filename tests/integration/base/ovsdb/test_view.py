@@ -108,8 +108,8 @@ class Network:
     def delete(self, name: str) -> Operation:
         return {"op": "delete", "table": self._tables[name], "where": [["_uuid", "==", ["uuid", self.uuids[name]]]]}
 
-    def view(self, operations: list[Operation], columns: cache.Columns = COLUMNS) -> View:
-        return View(self.client, columns, Changes(self.client.schema, operations))
+    def view(self, operations: list[Operation], columns: cache.Columns | None = None) -> View:
+        return View(self.client, COLUMNS if columns is None else columns, Changes(self.client.schema, operations))
 
 
 @pytest.fixture

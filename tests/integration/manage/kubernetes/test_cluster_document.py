@@ -337,7 +337,13 @@ def test_removal_leaves_the_site_as_it_was(bench: Bench) -> None:
 
 def test_beside_the_module_network(bench: Bench) -> None:
     """Neither owner undoes what the other one adds to the router and the switches."""
-    uplink = {"network": "public", "gateway": "192.0.2.254/24", "addresses": "192.0.2.10-192.0.2.19", "chassis": ["h1"]}
+    uplink = {
+        "network": "public",
+        "gateway": "192.0.2.254/24",
+        "addresses": "192.0.2.10-192.0.2.19",
+        "dns": [],
+        "chassis": ["h1"],
+    }
     options = {
         "name": "shop",
         "subnets": {"web": {"cidr": "10.1.0.0/24", "mtu": 1400}},

@@ -107,7 +107,7 @@ EDITS: list[tuple[dict[str, Any], list[str]]] = [
     (
         {"security_groups/db": [{"direction": "egress", "to": [{"subnet": "db"}, "192.0.2.53"]}]},
         [
-            "+ group db: allows everything to subnet db (10.2.0.0/24, fd00:2::/64), 192.0.2.53",
+            "+ group db: allows any protocol to subnet db (10.2.0.0/24, fd00:2::/64), 192.0.2.53",
             "- group db: allows tcp 5432 from group web",
         ],
     ),
@@ -208,7 +208,7 @@ GUARDED = {
     "load_balancers/cache": CACHE,
     "peers": {"hub": {"cidr": "10.50.0.0/16", "subnets": ["web"], "load_balancers": ["dir"]}},
 }
-REJECTS = "rejects everything to workload db-1, 10.0.0.0/8 except 10.2.0.9"
+REJECTS = "rejects any protocol to workload db-1, 10.0.0.0/8, except 10.2.0.9"
 # Edits of that network, their lines, and the warning about their losses.
 GUARDED_EDITS: list[tuple[dict[str, Any], list[str], str]] = [
     (
@@ -242,8 +242,8 @@ GUARDED_EDITS: list[tuple[dict[str, Any], list[str], str]] = [
         {"security_groups/guard/2/except": None},
         [
             (
-                "~ group guard: allows everything to internet (was: "
-                "allows everything to internet except subnet open (203.0.113.0/24))"
+                "~ group guard: allows any protocol to internet (was: "
+                "allows any protocol to internet, except 203.0.113.0/24)"
             )
         ],
         "widens rules of security groups: guard (now without the exception 203.0.113.0/24)",

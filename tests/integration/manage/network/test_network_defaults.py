@@ -98,8 +98,8 @@ def test_link_local_addresses_by_kind_of_subnet(site: Networks) -> None:
     physical = {"physical": "public", "vlan": 200}
     subnets = {
         "ipv4": {"cidr": "10.1.0.0/24"},
-        "ipv6": {"cidr": "fd00:1::/64"},
-        "strict": {"cidr": "fd00:2::/64", "link_local": "eui64"},
+        "ipv6": {"cidr": "fd00:1::/64", "dns": []},
+        "strict": {"cidr": "fd00:2::/64", "dns": [], "link_local": "eui64"},
         "physical": {"cidr": "fd00:3::/64", **physical},
         "trusting": {"cidr": "fd00:4::/64", **physical, "vlan": 201, "link_local": "any"},
     }

@@ -113,6 +113,7 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
         (("workloads", "db-1", "port_security"), False, "turns off the port security of workloads: db-1"),
         (("security_groups", "db", 0, "from"), DROPPED, "widens rules of security groups: db (now all addresses)"),
         (("security_groups", "db", 0, "from"), "0.0.0.0/0", "db (now all addresses)"),
+        (("security_groups", "db", 0, "from"), "internet", "db (now the internet)"),
         (("security_groups", "admin", 0, "from"), "10.9.0.0/2", "admin (now 0.0.0.0/2 instead of 10.9.0.0/24)"),
         (("security_groups", "web", 1, "direction"), "ingress", "web (now ingress)"),
         (("security_groups", "db", 0, "ports"), DROPPED, "widens rules of security groups: db (now all ports)"),
@@ -354,6 +355,7 @@ def random_team(name: str, number: int, chance: random.Random) -> dict[str, Any]
     return {
         "name": name,
         "uplink": {
+            "dns": [],
             "network": "public",
             "gateway": "192.0.2.254/24",
             "addresses": "192.0.2.10-192.0.2.99",

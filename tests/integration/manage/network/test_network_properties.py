@@ -37,7 +37,7 @@ def test_random_changes_from_two_processes(bench: Bench, sb: Ovsdb, seed: int) -
     assert len(shared) == len(set(shared)) > 4
     assert not bench.module("address_conflict_info", {})["conflicts"]
     for network, addresses in lives:
-        again = site.apply(network)
+        again = bench.module("network", {**site.remotes, **network}, warnings=True)
         assert (again["changed"], flat(again["addresses"])) == (False, addresses)
         assert not warning_texts(
             bench.module(

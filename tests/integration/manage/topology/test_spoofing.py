@@ -108,3 +108,16 @@ def test_warning() -> None:
     assert [*spoofing_warnings(nodes({**_shop(guarded=False), "port_groups": []}, Problems()))] == [], (
         "no rule trusts an address"
     )
+
+
+def test_warning_covers_routed_subnets() -> None:
+    document = _shop(guarded=True)
+    router = document["logical_routers"][0]
+    router["static_routes"] = [
+        {"ip_prefix": "172.16.0.0/16", "nexthop": "10.1.0.11"},
+        {"ip_prefix": "172.17.0.0/16", "nexthop": "192.0.2.254"},
+    ]
+    (text,) = spoofing_warnings(nodes(document, Problems()))
+    assert text.endswith("{10.1.0.0/24, 10.2.0.0/24, 172.16.0.0/16}")
+    router["policies"][0]["match"] = text.partition("drops ")[2]
+    assert [*spoofing_warnings(nodes(document, Problems()))] == []

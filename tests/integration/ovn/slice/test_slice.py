@@ -75,7 +75,7 @@ def with_peer(name: str, other: str) -> Options:
 
 def peer(site: Site, name: str, other: str) -> None:
     apply(site, with_peer(name, other))
-    apply(site, with_peer(other, name))
+    apply(site, with_peer(name=other, other=name))
 
 
 def route(site: Site, name: str, other: str) -> None:
@@ -83,7 +83,7 @@ def route(site: Site, name: str, other: str) -> None:
 
 
 def route_back(site: Site, name: str, other: str) -> None:
-    route(site, other, name)
+    route(site, name=other, other=name)
 
 
 def policy(site: Site, name: str, other: str) -> None:
@@ -211,6 +211,14 @@ def test_neighbors_are_left_out(asked: Comparison) -> None:
     assert (result["total"], result["failures"], result["complaints"]) == (len(OF_RED), [], [])
     assert asked.routers == {"red"}
     assert asked.equal("network_info", {"network": "red"})["workloads"]
+
+
+def test_only_written_addresses_pull_in_a_neighbor(asked: Comparison) -> None:
+    """The prefixes of `internet` end at the floating IP of red, and continue at that of blue."""
+    for sources, routers in ((["internet"], {"red"}), (["internet", floating_ip("blue")], {"red", "blue"})):
+        apply(asked.site, with_rule("red", "web", **{"from": sources}))
+        asked.sliced("reachability", {"expectations": OF_RED[:1], "answer_by": "simulation"})
+        assert asked.routers == routers
 
 
 @pytest.mark.slow

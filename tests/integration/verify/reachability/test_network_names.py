@@ -26,6 +26,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_m
 Result = dict[str, Any]
 NEWEST = list(suites())[-1]
 UPLINK = {
+    "dns": [],
     "network": "public",
     "gateway": ["192.0.2.254/24", "2001:db8::1/64"],
     "addresses": ["192.0.2.10-192.0.2.99", "2001:db8::10-2001:db8::99"],

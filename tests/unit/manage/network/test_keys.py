@@ -1,36 +1,161 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each key that the module network accepts is documented."""
+"""The declared keys agree with the parser, and with the files that are generated from them."""
 
 from __future__ import annotations
 
-import re
+import copy
+import json
+import random
+from collections.abc import Iterator
+from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import (
-    dhcp_option,
-    links,
-    peers,
-    rules,
-    workloads,
-)
-from ansible_collections.northbound.ovn.tests.support.runner import load
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import keys
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups import security_groups
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_marks import KIND_OF_KEY
+from ansible_collections.northbound.ovn.tests.support.network_keys import SCHEMA, SECTIONS, generated_files
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.random_definitions import random_definition
+from jsonschema import Draft7Validator
 
-KEYS = {
-    "uplink": links.UPLINK_KEYS,
-    "subnets": (*links.SUBNET_KEYS, *dhcp_option.DHCP_KEYS),
-    "workloads": workloads.WORKLOAD_KEYS,
-    "load_balancers": workloads.BALANCER_KEYS,
-    "security_groups": rules.RULE_KEYS,
-    "unmatched": rules.UNMATCHED_KEYS,
-    "peers": peers.PEER_KEYS,
+VALIDATOR = Draft7Validator(json.loads(SCHEMA.read_text()))
+EXAMPLES = {name: yaml.safe_load(key.example) for name, key in keys.NetworkKeys.by_name.items()}
+PATHS = {
+    keys.NetworkKeys: (),
+    keys.UplinkKeys: ("uplink",),
+    keys.SubnetKeys: ("subnets", "web"),
+    keys.OutsideKeys: ("subnets", "web", "outside"),
+    keys.DhcpKeys: ("subnets", "web", "dhcp"),
+    keys.WorkloadKeys: ("workloads", "web-1"),
+    keys.BalancerKeys: ("load_balancers", "website"),
+    keys.BackendKeys: ("load_balancers", "website", "to"),
+    keys.RuleKeys: ("security_groups", "web"),
+    keys.EndKeys: ("security_groups", "web", "to"),
+    keys.UnmatchedKeys: ("unmatched",),
+    keys.PeerKeys: ("peers", "crm"),
+    keys.SavedKeys: ("addresses",),
 }
+# The other keys that a key needs.
+CONTEXT = {
+    (keys.SubnetKeys, "physical"): {"vlan": 200},
+    (keys.SubnetKeys, "vlan"): {"physical": "storage"},
+    (keys.RuleKeys, "ports"): {"protocol": "tcp"},
+    (keys.RuleKeys, "type"): {"protocol": "icmp"},
+    (keys.RuleKeys, "code"): {"protocol": "icmp"},
+    (keys.RuleKeys, "from"): {"direction": "ingress"},
+}
+ODD_VALUES = [
+    None,
+    "",
+    [],
+    {},
+    True,
+    False,
+    "Yes",
+    "off",
+    0,
+    1,
+    1.0,
+    7,
+    "007",
+    1400,
+    "80, 90:91",
+    "auto",
+    "AUTO",
+    "web",
+]
+ODD_VALUES += ["10.1.0.9/24", " 10.1.0.9 - 10.1.0.20", "FD00::1", "10.3.0.0/255.255.0.0", "a,b", {"80": None}]
+CHECKED_WITH_THE_ROWS = ((keys.RuleKeys, "log"), (keys.RuleKeys, "severity"))
 
 
-@pytest.mark.parametrize("option", KEYS)
-def test_keys_are_documented(option: str) -> None:
-    documentation = yaml.safe_load(load("network").DOCUMENTATION)["options"][option]
-    documented = {*documentation.get("suboptions", ()), *re.findall(r"\bC\((\w+)", str(documentation["description"]))}
-    assert set(KEYS[option]) - documented == set()
+def definition_with(section: type, name: str, value: Any) -> dict[str, Any]:
+    definition = copy.deepcopy({**EXAMPLES, "security_groups": {"web": {"direction": "egress"}}})
+    if section is keys.SubnetKeys:
+        del definition["peers"]
+    entry = definition
+    for step in PATHS[section]:
+        entry = entry.setdefault(step, {})
+    entry.update({name: value, **CONTEXT.get((section, name), {})})
+    return definition
+
+
+def is_accepted(definition: dict[str, Any]) -> bool:
+    try:
+        read_network(definition)
+    except InvalidValue:
+        return False
+    return True
+
+
+def spellings(value: Any) -> Iterator[Any]:
+    yield from (value, [value], str(value), str(value).upper())
+    if isinstance(value, list):
+        yield from value
+
+
+def test_generated_files_are_current() -> None:
+    Draft7Validator.check_schema(VALIDATOR.schema)
+    for path, content in generated_files().items():
+        assert path.read_text() == content, "run tools/network-keys"
+
+
+def test_nothing_is_left_undeclared() -> None:
+    assert set(SECTIONS) == set(keys.Section.__subclasses__())
+    assert set(keys.EndKeys.by_name) == set(KIND_OF_KEY)
+    assert set(keys.RuleKeys.by_name) == {*security_groups._RULE, "action", "except"}
+
+
+@pytest.mark.parametrize("section", SECTIONS)
+def test_examples_are_valid_and_misspelled_keys_are_not(section: type[keys.Section]) -> None:
+    for name, key in section.by_name.items():
+        example = yaml.safe_load(key.example)
+        read_network(definition_with(section, name, example))
+        VALIDATOR.validate(definition_with(section, name, example))
+        misspelled = definition_with(section, f"{name}x", example)
+        assert (is_accepted(misspelled), VALIDATOR.is_valid(misspelled)) == (False, False), name
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("section", SECTIONS)
+def test_schema_accepts_each_spelling_that_the_parser_accepts(section: type[keys.Section]) -> None:
+    for name, key in section.by_name.items():
+        if (section, name) in CHECKED_WITH_THE_ROWS:
+            continue
+        for value in [*spellings(yaml.safe_load(key.example)), *ODD_VALUES, *([odd] for odd in ODD_VALUES)]:
+            definition = definition_with(section, name, value)
+            assert not is_accepted(definition) or VALIDATOR.is_valid(definition), (name, value)
+
+
+def test_schema_accepts_random_definitions() -> None:
+    for seed in range(30):
+        definition = random_definition(random.Random(seed))
+        read_network(definition)
+        VALIDATOR.validate(definition)
+
+
+@pytest.mark.parametrize(
+    ("section", "name", "value"),
+    [
+        (keys.UplinkKeys, "vlan", 5000),
+        (keys.SubnetKeys, "outside", "route"),
+        (keys.SubnetKeys, "cidr", None),
+        (keys.WorkloadKeys, "floating_ip", "automatic"),
+        (keys.RuleKeys, "ports", ["ssh"]),
+        (keys.RuleKeys, "to", "web"),
+    ],
+)
+def test_schema_rejects_wrong_values(section: type, name: str, value: Any) -> None:
+    assert not VALIDATOR.is_valid(definition_with(section, name, value))
+
+
+@pytest.mark.parametrize("team", ["crm", "shop"])
+def test_example_repository_uses_the_schema(team: str) -> None:
+    path = ROOT / "examples/repository/documents" / team / "network.yml"
+    reference = path.read_text().splitlines()[0].removeprefix("# yaml-language-server: $schema=")
+    assert (path.parent / reference).resolve() == SCHEMA.resolve()
+    VALIDATOR.validate({**yaml.safe_load(path.read_text()), "prune_limit": 5})

@@ -175,11 +175,6 @@ def test_addresses_of_a_workload(keys: dict[str, Any], named: set[str]) -> None:
     assert {*filter(addresses.has, probes)} == named
 
 
-def with_balancer(options: dict[str, Any]) -> dict[str, Any]:
-    options["load_balancers"] = {"sql": {"port": 5432, "subnet": "db", "address": "10.2.0.80", "to": {"group": "db"}}}
-    return options
-
-
 @pytest.mark.parametrize(
     ("options", "words"),
     [
@@ -199,8 +194,6 @@ def with_balancer(options: dict[str, Any]) -> dict[str, Any]:
             },
             None,
         ),
-        (with_balancer(with_rule(EGRESS, action="drop", to="10.0.0.0/8", except_="10.2.0.80")), "refuses its backends"),
-        (with_balancer(with_rule(EGRESS, action="drop", to="10.0.0.0/8", except_={"group": "db"})), None),
         (
             {"name": "a", "subnets": DUAL, "workloads": {"x": {}}, "unmatched": {"log": True}},
             "unmatched: has no effect",

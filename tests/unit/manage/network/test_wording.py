@@ -12,9 +12,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.choices import Holdings, choose
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.compile import SiteFacts, compile_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.routes import RouterRows
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.wording import NetworkWording
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.routes import RouterRows
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import parse_version
 
 SHOP = {"name": "shop", "subnets": {"web": {"cidr": "10.1.0.0/24"}}, "workloads": {"web-1": {}}}

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterable
 from typing import NamedTuple, Optional
 
-from ...._ovn.rule_records import RuleRecord
+from ...._ovn.network.records import GroupRecord, Topic
+from ...._ovn.network.rule_records import RuleRecord
 from .compare import RecordChange
-from .records import GroupRecord, Topic
 
 EXISTS = "exists"  # in place of a field: the record is added or removed
 

@@ -10,7 +10,7 @@ from collections.abc import Hashable, Iterator, Mapping
 from operator import attrgetter
 from typing import Any, Callable, NamedTuple, Optional
 
-from .records import AnyRecord, NetworkRecords, Topic
+from ...._ovn.network.records import AnyRecord, NetworkRecords, Topic
 
 # What a renamed entry keeps, in the order in which it is looked for. Rows have no trace of `was`.
 _KEPT: Mapping[Topic, tuple[Callable[[Any], Hashable], ...]] = {

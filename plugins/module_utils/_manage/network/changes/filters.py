@@ -10,17 +10,17 @@ from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
+from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import subnet_of
 from ...._ovn.match.contents import addresses_in, constants_in, fields_in, parsed
-from ...._ovn.peer_consents import peer_link
+from ...._ovn.network.names import InternalGroup
+from ...._ovn.network.records import BalancerRecord, PeerRecord, Topic
+from ...._ovn.network.rows import NetworkRow
+from ...._ovn.network.stored import StoredNetwork
 from ...security_groups.text import ALLOW, DROP
 from ..acls import ABOVE_REFUSALS, ABOVE_RULES
-from ..address_ranges import AddressRanges
 from ..policies import link_local_policies
 from .causes import ADDRESS_SETS, EXISTS, REFUSALS, ROUTING, Causes, of_any
-from .describe import DescribedNetwork
-from .records import BalancerRecord, PeerRecord, Topic
-from .rows import NetworkRow
 
 _FILTERING = of_any(Topic.WORKLOAD, "groups")
 _SUBNETS = of_any(Topic.SUBNET, "cidr", "outside", "isolated", "physical") + of_any(Topic.UPLINK, EXISTS, "address")
@@ -87,16 +87,15 @@ _TRACKS = ("allow-related",)
 _NEEDED = (ALLOW, ABOVE_REFUSALS)
 _HAIRPINS = _FILTERING + _BACKENDS + of_any(Topic.WORKLOAD, "forward")
 
-# By the end of their names.
 FILTER_GROUPS = {
-    "uplink": FilterGroup(
+    InternalGroup.UPLINK: FilterGroup(
         _BEHIND_ROUTER,
         (
             GeneratedAcl((DROP,), _DROPS, "address", _BEHIND_ROUTER),
             GeneratedAcl((DROP,), _DROPS, "eth.src address", _BEHIND_ROUTER),
         ),
     ),
-    "sg": FilterGroup(
+    InternalGroup.DEFAULT_DENY: FilterGroup(
         of_any(Topic.GROUP, EXISTS),
         (
             GeneratedAcl((DROP,), ("drop", "reject"), "ip"),
@@ -107,7 +106,7 @@ FILTER_GROUPS = {
         ),
         joins_by=("groups",),
     ),
-    "names": FilterGroup(
+    InternalGroup.NAME_LOOKUPS: FilterGroup(
         _FILTERING + _LOOKUPS,
         (
             GeneratedAcl((ALLOW,), _ALLOWS, "udp.dst address", _LOOKUPS),
@@ -116,17 +115,17 @@ FILTER_GROUPS = {
         joins_by=("groups",),
         members=_LOOKUPS,
     ),
-    "backends": FilterGroup(
+    InternalGroup.HAIRPINS: FilterGroup(
         _HAIRPINS,
         (GeneratedAcl(_NEEDED, _ALLOWS, "flags.loopback address", _HAIRPINS + _SUBNETS + REFUSALS),),
         joins_by=("groups", "backend_of", "forward"),
     ),
-    "unsecured": FilterGroup(
+    InternalGroup.UNSECURED: FilterGroup(
         _FILTERING + _UNSECURED,
         (GeneratedAcl((ABOVE_RULES,), _DROPS, "eth.src", _DHCP_SERVERS),),
         joins_by=("port_security",),
     ),
-    "all": FilterGroup(
+    InternalGroup.DNS_GUARD: FilterGroup(
         _FILTERING,
         (
             GeneratedAcl((ABOVE_RULES,), _DROPS, "udp.src"),
@@ -134,13 +133,13 @@ FILTER_GROUPS = {
             GeneratedAcl((0,), _TRACKS, "udp.dst"),
         ),
     ),
-    "senders": FilterGroup(
+    InternalGroup.SENDERS: FilterGroup(
         REFUSALS + NAMED_ADDRESSES, (GeneratedAcl((0,), _TRACKS, "ip"),), joins_by=("subnet",), members=_SUBNETS
     ),
 }
 
 
-def causes_of_filter(purpose: str, acl: NetworkRow) -> Optional[Causes]:
+def causes_of_filter(purpose: InternalGroup, acl: NetworkRow) -> Optional[Causes]:
     """Return the causes of an ACL in one of `FILTER_GROUPS`; `None` if the network has not generated it."""
     fields = {"address" if field in _ADDRESSES else field for field in fields_in(acl.values["match"]) - _PORTS}
     for kind in FILTER_GROUPS[purpose].acls:
@@ -150,12 +149,12 @@ def causes_of_filter(purpose: str, acl: NetworkRow) -> Optional[Causes]:
     return None
 
 
-def causes_of_policy(network: DescribedNetwork, policy: NetworkRow) -> Optional[Causes]:
+def causes_of_policy(network: StoredNetwork, policy: NetworkRow) -> Optional[Causes]:
     """Return the causes of a policy in the network's router; `None` if the network has not generated it."""
     match = policy.values["match"]
     fields = fields_in(match)
     kind = (policy.values["priority"], policy.values["action"])
-    at_uplink = f"{network.rows.network}-to-uplink" in constants_in(match)
+    at_uplink = network.names.uplink_router_port in constants_in(match)
     if kind == (2, "allow") and all(field.endswith(".src") for field in fields):
         return _TRANSLATED
     if kind == (1, "drop") and at_uplink and fields - _SOURCES == {"outport"}:
@@ -191,9 +190,9 @@ def _is_anti_spoofing(policy: NetworkRow) -> bool:
     return any(cidr.text in addresses_in(match) for cidr in filter(None, map(subnet_of, networks)))
 
 
-def _is_filter_of_a_link(network: DescribedNetwork, match: str) -> bool:
+def _is_filter_of_a_link(network: StoredNetwork, match: str) -> bool:
     """Whether a match at a peer's port names all other addresses, or only those of load balancers."""
-    links = {peer_link(network.rows.network, peer) for peer in network.records.peers}
+    links = {network.names.peer_link(peer) for peer in network.records.peers}
     if links.isdisjoint(constants_in(match)):
         return False
     if fields_in(match) == {"inport", "ct.dnat"}:

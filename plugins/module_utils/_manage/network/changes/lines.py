@@ -9,12 +9,20 @@ from collections.abc import Iterable, Iterator, Sequence
 from ipaddress import ip_network
 from typing import Any, NamedTuple, Optional
 
-from ...._ovn.rule_records import RuleRecord
-from ..model import Unmatched
+from ...._ovn.network.records import (
+    AnyRecord,
+    BalancerRecord,
+    NetworkRecords,
+    SubnetRecord,
+    Topic,
+    UnmatchedRecord,
+    WorkloadRecord,
+)
+from ...._ovn.network.rule_records import RuleRecord
+from ...._ovn.network.rule_text import rule_text
+from ..phrases import MANY, forward_texts, names_text, natural_order, ports_text
 from .causes import rules_of
 from .compare import RecordChange
-from .phrases import MANY, forward_texts, names_text, natural_order, ports_text, rule_text
-from .records import AnyRecord, BalancerRecord, NetworkRecords, SubnetRecord, Topic, UnmatchedRecord, WorkloadRecord
 
 _SIGNS = "+~-"  # in the order of their lines
 _WORDS = {
@@ -121,8 +129,8 @@ class _LineWriter:
         added = rules_of(change.new) - rules_of(change.old)
         if not added and not removed:
             yield _Line("+" if change.new else "-", change.name, f"{subject}, without rules")
-        old_texts = {rule: rule_text(rule, self._before.subnets) for rule in removed}
-        new_texts = {rule: rule_text(rule, self._after.subnets) for rule in added}
+        old_texts = {rule: rule_text(rule, self._before.cidrs()) for rule in removed}
+        new_texts = {rule: rule_text(rule, self._after.cidrs()) for rule in added}
         lines = []
         for old, new in _edited_rules(removed, added):
             lines.append(_Line("~", change.name, f"{subject}: {new_texts.pop(new)} (was: {old_texts.pop(old)})"))
@@ -139,9 +147,14 @@ def _edited_rules(removed: Iterable[RuleRecord], added: Iterable[RuleRecord]) ->
     """Return the old and the new version of rules: they differ in one field, and no other rule is so close to them."""
     pairs = []
     for old in removed:
-        pairs += [(old, new) for new in added if sum(first != second for first, second in zip(old, new)) == 1]
+        pairs += [(old, new) for new in added if _count_differences(old, new) == 1]
     paired = [rule for pair in pairs for rule in pair]
     return [(old, new) for old, new in pairs if paired.count(old) == paired.count(new) == 1]
+
+
+def _count_differences(old: RuleRecord, new: RuleRecord) -> int:
+    comparable = old._replace(subnets_are_addresses=new.subnets_are_addresses)
+    return sum(first != second for first, second in zip(comparable, new))
 
 
 def _whole_record(sign: str, change: RecordChange, record: AnyRecord) -> _Line:
@@ -166,7 +179,7 @@ def _is_worth_telling(field: str, record: AnyRecord) -> bool:
     if isinstance(record, WorkloadRecord):
         return field not in ("subnet", "mac") and (field, value) != ("port", record.name)
     if isinstance(record, UnmatchedRecord):
-        return bool(value != getattr(Unmatched(), field))
+        return bool(value != getattr(UnmatchedRecord(), field))
     if isinstance(record, SubnetRecord) and field == "gateway":
         return not set(value) <= set(map(_first_address, record.cidr))
     return (field, value) != ("link_local", "any")

@@ -14,21 +14,28 @@ from functools import cached_property, partial
 from ipaddress import ip_address
 from typing import Callable, NamedTuple, Optional
 
+from ...._base.addresses import version_of_text
 from ...._ovn import marks
-from ...._ovn.peer_consents import peer_link
+from ...._ovn.match.acl_terms import STOPS
+from ...._ovn.network.links import DHCP_FIELDS, is_default_route
+from ...._ovn.network.names import InternalGroup, internal_group_of
+from ...._ovn.network.records import BalancerRecord, PeerRecord, Topic
+from ...._ovn.network.rows import NetworkRow
+from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.tables.named import NAME_KEY
-from ..model import group_name, names_for_peer
 from .causes import EXISTS, REFUSALS, Causes, of_any, of_record, of_rule
-from .describe import DescribedNetwork
 from .filters import FILTER_GROUPS, NAMED_ADDRESSES, causes_of_filter, causes_of_link_local_policy, causes_of_policy
-from .links import DHCP_FIELDS, is_default_route
-from .records import BalancerRecord, PeerRecord, Topic
-from .rows import NetworkRow
 
 PARENT = "parent"  # in place of a column: the row that holds a row
 _ROUTER_OPTIONS = ("mac_binding_age_threshold", "always_learn_from_arp_request", "dynamic_neigh_routers")
 _ANY_LINK = (*of_any(Topic.SUBNET, EXISTS, "isolated", "physical"), *of_any(Topic.UPLINK, EXISTS))
 _RATE_LIMITS = REFUSALS + of_any(Topic.UNMATCHED, "action", "log")
+_SNAT_OF_ROUTED = of_any(Topic.WORKLOAD, "floating_ip") + of_any(Topic.PEER, EXISTS)
+_PUBLIC_ADDRESSES = (
+    of_any(Topic.WORKLOAD, "floating_ip") + of_any(Topic.BALANCER, "address") + of_any(Topic.UPLINK, "address")
+)
+# Other rules can keep an excepted load balancer open, for some ports of the group.
+_EXCEPTED_LISTENERS = of_any(Topic.GROUP, "rules") + of_any(Topic.WORKLOAD, "port") + _RATE_LIMITS
 # What decides whether a peer can use a load balancer.
 _OFFERS = of_any(Topic.BALANCER, "name", "subnet", "backends") + of_any(Topic.WORKLOAD, "subnet")
 
@@ -77,11 +84,12 @@ def _peer(name: str) -> Causes:
 class RowOrigins:
     """The origins of the rows of a network at one time."""
 
-    def __init__(self, network: DescribedNetwork) -> None:
+    def __init__(self, network: StoredNetwork) -> None:
         self._network = network
         self._rows = network.rows
         self._records = network.records
-        self._name = network.rows.network
+        self._name = network.name
+        self._names = network.names
         self._readers: dict[str, Callable[[NetworkRow], Optional[RowOrigin]]] = {
             "ACL": self._acl,
             "Address_Set": self._address_set,
@@ -114,11 +122,9 @@ class RowOrigins:
 
     # -- links -------------------------------------------------------------------------
 
-    def _subnet_named(self, label: str, suffix: str = "") -> Optional[str]:
-        """Return the subnet of a row with the name NETWORK-SUBNET and a suffix."""
-        subnet = label.removeprefix(f"{self._name}-").removesuffix(suffix)
-        is_generated = subnet in self._records.subnets and label == f"{self._name}-{subnet}{suffix}"
-        return subnet if is_generated else None
+    def _subnet_named(self, row: NetworkRow, name_of: Callable[[str], str]) -> Optional[str]:
+        """Return the subnet for which a method of `RowNames` returns the name of a row."""
+        return next((subnet for subnet in self._records.subnets if name_of(subnet) == row.name), None)
 
     def _switch(self, row: NetworkRow) -> Optional[RowOrigin]:
         if row.owner in self._records.peers:
@@ -156,9 +162,9 @@ class RowOrigins:
 
     def _router(self, row: NetworkRow) -> Optional[RowOrigin]:
         entries = {"load_balancer": lambda uuid: self._attached(uuid, "Load_Balancer", _ANY_LINK)}
-        if subnet := self._subnet_named(row.label):
+        if subnet := self._subnet_named(row, self._names.switch):
             return RowOrigin(of_record(Topic.SUBNET, subnet, "isolated"), {}, entries)
-        if row.label != self._name:
+        if row.name != self._name:
             return None
         cells = _fixed(*(f"options:{key}" for key in _ROUTER_OPTIONS))
         cells.update(
@@ -175,12 +181,12 @@ class RowOrigins:
     def _router_port(self, row: NetworkRow) -> Optional[RowOrigin]:
         if marks.PEER in row.ids:
             return self._port_for_peer(row.ids[marks.PEER])
-        link = row.label.removeprefix(f"{self._name}-to-")
-        if row.label == f"{self._name}-to-uplink":
+        if row.name == self._names.uplink_router_port:
             mtu = _uplink("mtu") + of_any(Topic.SUBNET, EXISTS, "mtu", "isolated", "physical")
             cells = {"mac": _uplink("address"), "networks": _uplink("address"), "options:gateway_mtu": mtu}
             return RowOrigin(_uplink(EXISTS), cells)
-        if link == row.label or link not in self._records.subnets:
+        link = self._subnet_named(row, self._names.router_port)
+        if link is None:
             return None
         address = of_record(Topic.SUBNET, link, "cidr", "gateway")
         cells = {"mac": address, "networks": address, PARENT: of_record(Topic.SUBNET, link, "isolated")}
@@ -209,7 +215,7 @@ class RowOrigins:
         )
 
     def _gateway_chassis(self, row: NetworkRow) -> Optional[RowOrigin]:
-        if row.parent is None or row.parent.label != f"{self._name}-to-uplink":
+        if row.parent is None or row.parent.name != self._names.uplink_router_port:
             return None
         return RowOrigin(_uplink("chassis"), {"priority": _uplink("chassis")})
 
@@ -221,12 +227,12 @@ class RowOrigins:
         if workload and prefix in self._records.workloads[workload].routes:
             return RowOrigin(of_record(Topic.WORKLOAD, workload, "routes", "address"))
         for name, peer in self._records.peers.items():
-            if prefix in peer.cidr and row.values["output_port"] == peer_link(self._name, name):
+            if prefix in peer.cidr and row.values["output_port"] == self._names.peer_link(name):
                 return RowOrigin(of_record(Topic.PEER, name, "cidr"))
         return RowOrigin(_uplink("gateway")) if is_default_route(row) else None
 
     def _is_in_router(self, row: NetworkRow) -> bool:
-        return row.parent is not None and row.parent.label == self._name
+        return row.parent is not None and row.parent.name == self._name
 
     def _policy(self, row: NetworkRow) -> Optional[RowOrigin]:
         is_in_router = self._is_in_router(row)
@@ -245,7 +251,7 @@ class RowOrigins:
         if row.values["type"] != "snat" or not causes or not self._is_of_uplink(row.values["external_ip"]):
             return None
         if row.values["allowed_ext_ips"]:
-            causes += of_any(Topic.WORKLOAD, "floating_ip")
+            causes += _SNAT_OF_ROUTED
         return RowOrigin(causes + _uplink("address"), {**cells, "allowed_ext_ips": causes})
 
     def _is_of_uplink(self, address: str) -> bool:
@@ -253,13 +259,16 @@ class RowOrigins:
         return uplink is not None and any(own.startswith(f"{address}/") for own in uplink.address)
 
     def _address_set(self, row: NetworkRow) -> Optional[RowOrigin]:
-        if row.label not in (group_name(self._name, "floating4"), group_name(self._name, "floating6")):
+        if row.owner in self._records.peers:
+            return RowOrigin((), {"addresses": _peer(row.owner) + _PUBLIC_ADDRESSES})
+        names = [self._names.floating_ips(4), self._names.floating_ips(6)]
+        names += map(self._names.translated_destinations, self._network.routed_cidrs)
+        if row.name not in names:
             return None
-        floating = of_any(Topic.WORKLOAD, "floating_ip")
-        return RowOrigin(floating + of_any(Topic.SUBNET, "outside"), {"addresses": floating})
+        return RowOrigin(_SNAT_OF_ROUTED + of_any(Topic.SUBNET, "outside", "cidr"), {"addresses": _SNAT_OF_ROUTED})
 
     def _dhcp_options(self, row: NetworkRow) -> Optional[RowOrigin]:
-        subnet = self._subnet_named(row.label, "-ipv4") or self._subnet_named(row.label, "-ipv6")
+        subnet = self._subnet_named(row, partial(self._names.dhcp_options, version=version_of_text(row.values["cidr"])))
         if subnet is None:
             return None
         cells = {
@@ -278,11 +287,11 @@ class RowOrigins:
         if marks.WORKLOAD in row.ids:
             return self._workload_port(row.ids[marks.WORKLOAD]) if self._rows.is_own(row) else None
         cells = _fixed("type", "addresses", "options:router-port")
-        if row.label == f"{self._name}-uplink-router":
+        if row.name == self._names.uplink_switch_port:
             return RowOrigin(_uplink(EXISTS), {**cells, PARENT: _uplink("switch"), "options:nat-addresses": ()})
-        if subnet := self._subnet_named(row.label, "-router"):
+        if subnet := self._subnet_named(row, self._names.switch_port):
             return RowOrigin(of_record(Topic.SUBNET, subnet, EXISTS, "physical"), cells)
-        if subnet := self._subnet_named(row.label, "-localnet"):
+        if subnet := self._subnet_named(row, self._names.localnet):
             physical = of_record(Topic.SUBNET, subnet, "physical")
             cells.update({"options:network_name": physical, "tag_request": of_record(Topic.SUBNET, subnet, "vlan")})
             return RowOrigin(physical, cells)
@@ -360,10 +369,10 @@ class RowOrigins:
 
     def _dns(self, row: NetworkRow) -> Optional[RowOrigin]:
         cells = _fixed("options:ovn-owned", f"external_ids:{NAME_KEY}")
-        if row.label == self._name:
+        if row.name == self._name:
             return RowOrigin(of_any(Topic.SUBNET, EXISTS), cells, {"records": self._dns_names.get})
         for peer in self._records.peers:
-            if row.label == names_for_peer(self._name, peer):
+            if row.name == self._names.peer_dns(peer):
                 entries = {"records": partial(self._name_for_peer, peer)}
                 return RowOrigin(of_record(Topic.PEER, peer, EXISTS), cells, entries)
         return None
@@ -388,16 +397,12 @@ class RowOrigins:
 
     # -- port groups ---------------------------------------------------------------------
 
-    def _purpose(self, port_group: NetworkRow) -> Optional[str]:
-        """Return the key in `FILTER_GROUPS` of a port group."""
-        return next((purpose for purpose in FILTER_GROUPS if group_name(self._name, purpose) == port_group.label), None)
-
     def _port_group(self, row: NetworkRow) -> Optional[RowOrigin]:
         if marks.SECURITY_GROUP in row.ids and self._rows.is_own(row):
             causes = of_record(Topic.GROUP, row.ids[marks.SECURITY_GROUP], EXISTS)
             cells = _fixed(f"external_ids:{marks.SECURITY_GROUP}")
             return RowOrigin(causes, cells, {"ports": lambda uuid: self._member(uuid, ("groups",), ())})
-        purpose = self._purpose(row)
+        purpose = internal_group_of(self._name, row.name)
         if purpose is None:
             return None
         group = FILTER_GROUPS[purpose]
@@ -417,14 +422,16 @@ class RowOrigins:
     def _acl(self, row: NetworkRow) -> Optional[RowOrigin]:
         if row.uuid in self._network.rule_of_acl:
             causes = of_rule(self._network.rule_of_acl[row.uuid])
+            if row.values["action"] in STOPS and not self._network.rule_of_acl[row.uuid].is_refusal:
+                causes += _EXCEPTED_LISTENERS
             cells = dict.fromkeys(("action", "log", "severity", "meter", "name"), causes)
             cells.update(_marked({"comment": causes, marks.RULE: causes}))
             return RowOrigin(causes + NAMED_ADDRESSES if marks.RULE in row.ids else causes, cells)
-        purpose = self._purpose(row.parent) if row.parent else None
+        purpose = internal_group_of(self._name, row.parent.name) if row.parent else None
         of_filter = causes_of_filter(purpose, row) if purpose else None
         if of_filter is None:
             return None
-        if purpose != "sg":
+        if purpose is not InternalGroup.DEFAULT_DENY:
             return RowOrigin(of_filter, _fixed("action"))
         cells = dict.fromkeys(("log", "name", "meter"), of_any(Topic.UNMATCHED, "log"))
         return RowOrigin(of_filter, {**cells, "action": of_any(Topic.UNMATCHED, "action")})
@@ -432,7 +439,7 @@ class RowOrigins:
     # -- rate limits ---------------------------------------------------------------------
 
     def _rate_limit(self, row: NetworkRow) -> Optional[RowOrigin]:
-        if row.label not in (f"{self._name}-log", f"{self._name}-reject"):
+        if row.name not in (self._names.log_meter, self._names.reject_meter):
             return None
         return RowOrigin(_RATE_LIMITS, _fixed("unit", "fair", "meters:reject"))
 

@@ -12,12 +12,13 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple, Optional
 
 from ...._base.ovsdb.schema import Schema
+from ...._ovn.network.rows import NetworkRow
+from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.tables.columns import OWNER_KEY
 from ...topology.kinds import BY_TABLE
 from .causes import ADDRESS_SETS, ROUTING, Causes, RowCause
-from .describe import DescribedNetwork
 from .origins import PARENT, RowCell, RowOrigin, RowOrigins
-from .rows import NetworkRow
+from .rows import label_of
 
 # The tables whose unexplained changes are the cause of others.
 _CAUSING = {"Logical_Router_Port": ROUTING, "Logical_Router_Static_Route": ROUTING, "Address_Set": ADDRESS_SETS}
@@ -55,8 +56,8 @@ class RowComparer:
     def __init__(
         self,
         schema: Schema,
-        before: DescribedNetwork,
-        after: DescribedNetwork,
+        before: StoredNetwork,
+        after: StoredNetwork,
         happened: set[RowCause],
         names: Mapping[str, str],
     ) -> None:
@@ -119,8 +120,8 @@ class RowComparer:
         old = self._cells(old_row)
         new = self._cells(row)
         if old_row.parent and row.parent:
-            old[RowCell(PARENT)] = old_row.parent.label
-            new[RowCell(PARENT)] = row.parent.label
+            old[RowCell(PARENT)] = label_of(old_row.parent)
+            new[RowCell(PARENT)] = label_of(row.parent)
         origins = list(filter(None, (self._old_origins.of(old_row), self._new_origins.of(row))))
         cells = []
         for cell in {**old, **new}:
@@ -159,7 +160,7 @@ class RowComparer:
 
     def _name_of(self, uuid: str) -> str:
         row = self._new_rows.get(uuid) or self._old_rows.get(uuid)
-        return row.label if row else self._names.get(uuid, uuid)
+        return label_of(row) if row else self._names.get(uuid, uuid)
 
 
 def _parent_of(row: NetworkRow) -> Optional[str]:

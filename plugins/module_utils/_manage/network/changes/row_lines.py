@@ -9,10 +9,11 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from ...._base.errors import few
+from ...._ovn.network.rows import NetworkRow
 from ...topology.diff import RULES
+from ..phrases import MANY, names_text, natural_order
 from .other_rows import CellChange, OtherRowChange
-from .phrases import MANY, names_text, natural_order
-from .rows import NetworkRow
+from .rows import label_of
 
 
 def row_lines(changes: Iterable[OtherRowChange]) -> Iterator[str]:
@@ -35,7 +36,7 @@ def _shared_lines(table: str, sign: str, changes: list[OtherRowChange]) -> Itera
         by_columns.setdefault(tuple(sorted({cell.cell.column for cell in change.cells})), []).append(change)
     for columns, alike in sorted(by_columns.items()):
         details = {_details(change) for change in alike}
-        subject = f"{len(alike):,} {table} rows {names_text(change.row.label for change in alike)}"
+        subject = f"{len(alike):,} {table} rows {names_text(label_of(change.row) for change in alike)}"
         if len(alike) == 1:
             subject = _row_text(alike[0].row)
         yield _line(sign, subject, details.pop() if len(details) == 1 else f"various {', '.join(columns)}")
@@ -46,8 +47,8 @@ def _line(sign: str, subject: str, details: str) -> str:
 
 
 def _row_text(row: NetworkRow) -> str:
-    text = f"{row.table} {row.label}".strip()
-    return f"{text} in {row.parent.label}" if row.parent else text
+    text = f"{row.table} {label_of(row)}".strip()
+    return f"{text} in {label_of(row.parent)}" if row.parent else text
 
 
 def _details(change: OtherRowChange) -> str:

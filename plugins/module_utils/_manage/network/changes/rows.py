@@ -6,106 +6,29 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
-from functools import cached_property
-from typing import Any, Optional
 
 from ...._base.ovsdb.changes import Changes, Operation, uuids_in
 from ...._base.ovsdb.client import Client
 from ...._base.ovsdb.query import Query, including
 from ...._base.ovsdb.view import View
-from ...._ovn import marks
+from ...._ovn.network.read import COLUMNS
+from ...._ovn.network.row_marks import subnet_marks, uplink_marks
+from ...._ovn.network.rows import NetworkRow, NetworkRows
 from ...._ovn.tables.columns import OWNER_KEY
 from ...rows.result import identity_label, options
 from ...topology.kinds import BY_TABLE
 
-# The tables in which the keys of a network make rows. Of other tables, only the written rows are read.
-_TABLES = (
-    "ACL",
-    "Address_Set",
-    "DHCP_Options",
-    "DNS",
-    "Load_Balancer",
-    "Logical_Router",
-    "Logical_Router_Policy",
-    "Logical_Router_Port",
-    "Logical_Router_Static_Route",
-    "Logical_Switch",
-    "Logical_Switch_Port",
-    "Meter",
-    "NAT",
-    "Port_Group",
-)
 
-
-@dataclass(eq=False)
-class NetworkRow:
-    """A row at one time.
-
-    :param uuid: for a new row, its symbolic name.
-    :param values: the native values of all columns that a document can set.
-    :param parent: the row that holds it, if that was read.
-    """
-
-    table: str
-    uuid: str
-    values: Mapping[str, Any]
-    parent: Optional[NetworkRow] = None
-    children: list[NetworkRow] = field(default_factory=list)
-
-    @property
-    def ids(self) -> Mapping[str, str]:
-        """The column `external_ids`."""
-        return self.values.get("external_ids") or {}
-
-    @property
-    def owner(self) -> str:
-        """The owner in its mark."""
-        return self.ids.get(OWNER_KEY, "")
-
-    def marked(self, mark: str) -> tuple[str, ...]:
-        """Return the list in a mark."""
-        return tuple(self.ids.get(mark, "").split())
-
-    @cached_property
-    def label(self) -> str:
-        """Its name, or the values that identify it."""
-        entity = BY_TABLE[self.table].entity
-        if entity.identity == ("name",) and self.values.get("name"):
-            return str(self.values["name"])
-        shown = {}
-        for option, value in options(entity, self.values, {}).items():
-            if not entity.column(option).ref:
-                shown[option] = option if value is True else value
-        return identity_label(entity, shown)
-
-    def below(self, table: str) -> list[NetworkRow]:
-        """Return the rows of a table that this row holds."""
-        return [child for child in self.children if child.table == table]
-
-
-class NetworkRows:
-    """The rows of a network at one time, with the rows of others that a plan writes."""
-
-    def __init__(self, network: str, rows: Mapping[str, NetworkRow]) -> None:
-        self.network = network
-        self.by_uuid = rows
-        self._own: dict[str, list[NetworkRow]] = {}
-        for row in rows.values():
-            if self.is_own(row):
-                self._own.setdefault(row.table, []).append(row)
-
-    def is_own(self, row: NetworkRow) -> bool:
-        """Whether the network is the owner of a row."""
-        return row.owner == self.network
-
-    def own(self, table: str) -> list[NetworkRow]:
-        """Return the network's rows of a table."""
-        return self._own.get(table, [])
-
-    def named(self, table: str, name: str) -> Optional[NetworkRow]:
-        """Return the network's row with a name."""
-        return next((row for row in self.own(table) if row.label == name), None)
+def label_of(row: NetworkRow) -> str:
+    """Return the name of a row, or the values that identify it."""
+    entity = BY_TABLE[row.table].entity
+    if entity.identity == ("name",) and row.name:
+        return row.name
+    shown = {}
+    for option, value in options(entity, row.values, {}).items():
+        if not entity.column(option).ref:
+            shown[option] = option if value is True else value
+    return identity_label(entity, shown)
 
 
 def has_marks_of_a_network(client: Client, owner: str, operations: list[Operation]) -> bool:
@@ -115,7 +38,7 @@ def has_marks_of_a_network(client: Client, owner: str, operations: list[Operatio
     for view in (after, after.before()):
         for table in columns:
             (rows,) = view.search(_owned(table, owner))
-            if any(marks.SUBNET in row.external_ids or marks.UPLINK in row.external_ids for row in rows):
+            if any(subnet_marks(row.external_ids) or uplink_marks(row.external_ids) for row in rows):
                 return True
     return False
 
@@ -145,7 +68,7 @@ def _columns(table: str) -> list[str]:
 
 
 def _own_and_written(view: View, network: str, changes: Changes) -> dict[str, NetworkRow]:
-    uuids = dict(zip(_TABLES, view.search_uuids(*(_owned(table, network) for table in _TABLES))))
+    uuids = dict(zip(COLUMNS, view.search_uuids(*(_owned(table, network) for table in COLUMNS))))
     for table in sorted(changes.tables & BY_TABLE.keys()):
         uuids[table] = [*uuids.get(table, ()), *changes.written(table), *changes.deleted(table)]
     return _get(view, uuids)
@@ -153,12 +76,7 @@ def _own_and_written(view: View, network: str, changes: Changes) -> dict[str, Ne
 
 def _with_children(view: View, network: str, rows: dict[str, NetworkRow]) -> NetworkRows:
     rows.update(_get(view, _inline_uuids(rows)))
-    for row in rows.values():
-        for uuid in _held_uuids(row):
-            if uuid in rows:
-                rows[uuid].parent = row
-                row.children.append(rows[uuid])
-    return NetworkRows(network, rows)
+    return NetworkRows(network, rows, _held_uuids)
 
 
 def _get(view: View, uuids: Mapping[str, list[str]]) -> dict[str, NetworkRow]:

@@ -5,7 +5,7 @@
 
 Only rows are compared, because a rollback has no options, and a manual change is in none:
 
-1. `rows` reads them before and after the plan, and `describe` makes records of both.
+1. `rows` reads them before and after the plan, and `StoredNetwork` decodes both.
 2. `compare` finds the changed records, and `lines` has their words.
 3. `other_rows` finds the changed rows that do not follow from these records, by the table in `origins`.
 """
@@ -14,10 +14,10 @@ from __future__ import annotations
 
 from ...._base.errors import printable
 from ...._base.ovsdb.client import Client
+from ...._ovn.network.stored import StoredNetwork
 from ...topology.plan import TreePlan
 from .causes import causes_in
 from .compare import compare_records
-from .describe import DescribedNetwork
 from .lines import record_lines
 from .other_rows import RowComparer
 from .row_lines import row_lines
@@ -29,7 +29,7 @@ def summarize(client: Client, plan: TreePlan) -> list[str]:
     network = str(plan.ownership.owner)
     if not plan.ownership.is_network and not has_marks_of_a_network(client, network, plan.operations):
         return []
-    before, after = map(DescribedNetwork, read_before_and_after(client, network, plan.operations))
+    before, after = map(StoredNetwork, read_before_and_after(client, network, plan.operations))
     changes = compare_records(before.records, after.records)
     comparer = RowComparer(client.schema, before, after, causes_in(changes), plan.current.all_names())
     lines = [*record_lines(changes, before.records, after.records), *row_lines(comparer.unexplained())]

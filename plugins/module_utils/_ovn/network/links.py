@@ -1,22 +1,23 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Describe the uplink and the subnets from the rows of a network. Pure."""
+"""Decode the uplink and the subnets from the rows of a network. Pure."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Optional
 
-from ...._base.addresses import ips_of, number_of
-from ...._ovn import marks
-from ...._ovn.match.contents import addresses_in
-from ..model import Dhcp, group_name, version_of_text
-from .records import SubnetRecord, Texts, UplinkRecord
+from ..._base.addresses import ips_of, number_of, version_of_text
+from .. import marks
+from ..match.contents import addresses_in
+from .names import InternalGroup
+from .records import DEFAULT_LEASE_TIME, OFF, SubnetRecord, Texts, UplinkRecord
+from .row_marks import SubnetMarks, subnet_marks
 from .rows import NetworkRow, NetworkRows
 
 ANY_LINK_LOCAL = "fe80::/64"
-_DEFAULT_LEASE = ("lease_time", str(Dhcp().lease_time))
+_DEFAULT_LEASE = ("lease_time", str(DEFAULT_LEASE_TIME))
 DEFAULT_ROUTES = ("0.0.0.0/0", "::/0")
 # The DHCP options that follow from other keys of a subnet than `dhcp`, with their fields.
 DHCP_FIELDS = {
@@ -41,54 +42,73 @@ def is_default_route(route: NetworkRow) -> bool:
     return values["ip_prefix"] in DEFAULT_ROUTES and not values.get("route_table") and values["policy"] != "src-ip"
 
 
-def describe_uplink(rows: NetworkRows, subnets: Mapping[str, SubnetRecord]) -> dict[str, UplinkRecord]:
-    """Return the uplink under the empty name, if the network has one."""
-    port = rows.named("Logical_Router_Port", f"{rows.network}-to-uplink")
+def decode_uplink(rows: NetworkRows, subnets: Mapping[str, SubnetRecord]) -> Optional[UplinkRecord]:
+    """Return the uplink, if the network has one."""
+    port = rows.named("Logical_Router_Port", rows.names.uplink_router_port)
     if port is None or port.parent is None:
-        return {}
+        return None
     router = port.parent
     routes = filter(is_default_route, router.below("Logical_Router_Static_Route"))
-    gateways = sorted(port.below("Gateway_Chassis"), key=lambda row: (-row.values["priority"], row.label))
-    uplink = UplinkRecord(
+    gateways = [row.values for row in port.below("Gateway_Chassis")]
+    gateways.sort(key=lambda gateway: (-gateway["priority"], gateway["chassis_name"]))
+    return UplinkRecord(
         switch=router.ids.get(marks.UPLINK, ""),
         address=in_order(port.values["networks"]),
         gateway=in_order(route.values["nexthop"] for route in routes),
-        chassis=tuple(row.label for row in gateways),
+        chassis=tuple(gateway["chassis_name"] for gateway in gateways),
         mtu=_mtu_of_uplink(port, subnets),
     )
-    return {"": uplink}
 
 
 def _mtu_of_uplink(port: NetworkRow, subnets: Mapping[str, SubnetRecord]) -> Optional[int]:
     """Return the MTU of the uplink if it is below those of the subnets. The port has the smallest of them."""
     mtu = _number(port.values["options"].get("gateway_mtu"))
-    inside = [subnet.mtu for subnet in subnets.values() if not subnet.isolated and not subnet.physical]
+    inside = [subnet.mtu for subnet in subnets.values() if subnet.at_router]
     if mtu is None or mtu == min(filter(None, inside), default=0):
         return 0
     return None if None in inside else mtu
 
 
-def describe_subnets(rows: NetworkRows) -> dict[str, SubnetRecord]:
-    """Return the subnets by name."""
-    switches = [switch for switch in rows.own("Logical_Switch") if marks.SUBNET in switch.ids]
-    return {switch.ids[marks.SUBNET]: _SubnetRows(rows, switch).record() for switch in switches}
+def hidden_cidrs(rows: NetworkRows) -> dict[str, str]:
+    """Return the inside addresses that the uplink does not route, each with its value of `outside`."""
+    modes: dict[str, str] = {}
+    if group := rows.named("Port_Group", rows.names.internal_group(InternalGroup.UPLINK)):
+        for acl in group.below("ACL"):
+            modes.update(dict.fromkeys(addresses_in(acl.values["match"]), "none"))
+    for rule in rows.own("NAT"):
+        if rule.values["type"] == "snat" and not rule.values["allowed_ext_ips"]:
+            modes[rule.values["logical_ip"]] = "nat"
+    return modes
+
+
+def decode_subnets(rows: NetworkRows, modes: Mapping[str, str]) -> dict[str, SubnetRecord]:
+    """Return the subnets by name.
+
+    :param modes: the result of `hidden_cidrs`.
+    """
+    subnets = {}
+    for switch in rows.own("Logical_Switch"):
+        if subnet := subnet_marks(switch.ids):
+            subnets[subnet.name] = _SubnetRows(rows, switch, subnet, modes).record()
+    return subnets
 
 
 class _SubnetRows:
     """The rows of one subnet."""
 
-    def __init__(self, rows: NetworkRows, switch: NetworkRow) -> None:
+    def __init__(self, rows: NetworkRows, switch: NetworkRow, subnet: SubnetMarks, modes: Mapping[str, str]) -> None:
         self._rows = rows
-        self._cidrs = switch.marked(marks.CIDR)
-        self._router_port = rows.named("Logical_Router_Port", f"{rows.network}-to-{switch.ids[marks.SUBNET]}")
+        self._modes = modes
+        self._cidrs = tuple(subnet.cidrs)
+        self._router_port = rows.named("Logical_Router_Port", rows.names.router_port(subnet.name))
         self._advertised: Mapping[str, str] = self._router_port.values["ipv6_ra_configs"] if self._router_port else {}
-        self._is_isolated = rows.named("Logical_Router", switch.label) is not None
+        self._is_isolated = rows.named("Logical_Router", switch.name) is not None
         ports = switch.below("Logical_Switch_Port")
-        self._localnet = next((port for port in ports if port.label == f"{switch.label}-localnet"), None)
+        self._localnet = rows.named("Logical_Switch_Port", rows.names.localnet(subnet.name))
         self._workloads = [port for port in ports if marks.WORKLOAD in port.ids]
         self._dhcp: dict[int, Mapping[str, str]] = {}  # the options by IP version
         for version in (4, 6):
-            if row := rows.named("DHCP_Options", f"{switch.label}-ipv{version}"):
+            if row := rows.named("DHCP_Options", rows.names.dhcp_options(subnet.name, version)):
                 self._dhcp[version] = row.values["options"]
 
     def record(self) -> SubnetRecord:
@@ -100,7 +120,7 @@ class _SubnetRows:
             outside=self._outside(),
             isolated=self._is_isolated,
             physical=localnet.values["options"].get("network_name", "") if localnet else "",
-            vlan=(localnet.values["tag_request"] or 0) if localnet else 0,
+            vlan=(localnet.values.get("tag_request") or 0) if localnet else 0,
             dns=self._dns_servers(),
             domain=self._setting("domain_name", "dnssl", marks.DOMAIN),
             mtu=_number(self._setting("mtu", "mtu", marks.MTU)),
@@ -117,28 +137,17 @@ class _SubnetRows:
         return None if gateways is None else in_order(gateways.split())[:1]  # as many as DHCP has
 
     def _outside(self) -> Texts:
-        uplink = self._rows.named("Logical_Router_Port", f"{self._rows.network}-to-uplink")
+        uplink = self._rows.named("Logical_Router_Port", self._rows.names.uplink_router_port)
         if uplink is None or self._is_isolated or self._localnet:
             return ()
         versions = set(map(version_of_text, uplink.values["networks"]))
         modes = {}
         for cidr in self._cidrs:
             if version_of_text(cidr) in versions:
-                modes[version_of_text(cidr)] = self._mode(cidr)
+                modes[version_of_text(cidr)] = self._modes.get(cidr, "routed")
         if len(set(modes.values())) > 1:
             return tuple(f"ipv{version} {mode}" for version, mode in modes.items())
         return tuple(set(modes.values()) - {"none"})
-
-    def _mode(self, cidr: str) -> str:
-        """Return `outside` of one address range."""
-        for rule in self._rows.own("NAT"):
-            values = rule.values
-            if (values["type"], values["logical_ip"]) == ("snat", cidr) and not values["allowed_ext_ips"]:
-                return "nat"
-        group = self._rows.named("Port_Group", group_name(self._rows.network, "uplink"))
-        if group and any(cidr in addresses_in(acl.values["match"]) for acl in group.below("ACL")):
-            return "none"
-        return "routed"
 
     def _mark_of_workloads(self, mark: str) -> Optional[str]:
         """Return the value of a mark, if all workloads have the same."""
@@ -170,15 +179,17 @@ class _SubnetRows:
         return tuple(offered)
 
     def _link_local(self) -> Optional[str]:
+        if 6 not in map(version_of_text, self._cidrs):
+            return None
         secured = [port.values["port_security"] for port in self._workloads if port.values["port_security"]]
         permit_any = {ANY_LINK_LOCAL in " ".join(entries).split() for entries in secured}
-        if len(permit_any) != 1 or 6 not in map(version_of_text, self._cidrs):
+        if len(permit_any) != 1:
             return None
         return "any" if permit_any.pop() else "eui64"
 
     def _dhcp_settings(self) -> Iterator[str]:
         if not self._dhcp:
-            yield "false"
+            yield from OFF
         for options in self._dhcp.values():
             for key, value in sorted(options.items()):
                 if key not in DHCP_FIELDS and (key, value) != _DEFAULT_LEASE:

@@ -1,19 +1,18 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Which addresses lie behind each port of a network's router, according to its routes. Pure."""
+"""Which addresses lie behind each port of a router, according to its routes. Pure."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..._base.addresses import SubnetRange, number_of, subnet_of
-from ..._ovn.values import listed
-from ..security_groups.text import Row
-from .address_ranges import EVERYTHING, AddressRanges
-from .model import version_of
+from .._base.address_ranges import EVERYTHING, AddressRanges
+from .._base.addresses import SubnetRange, number_of, subnet_of, version_of
+from .values import listed
 
+Row = dict[str, Any]
 _INTERNET = 64  # a route to this fraction of all addresses, or more, is a default route, such as 0.0.0.0/1 of a VPN
 
 
@@ -67,3 +66,19 @@ def is_default_route(cidr: SubnetRange) -> bool:
 def without(whole: SubnetRange, parts: Iterable[SubnetRange]) -> list[str]:
     """Return the subnets that remain of one if parts are taken out."""
     return (AddressRanges.of_cidrs([whole]) - AddressRanges.of_cidrs(parts)).cidrs()
+
+
+def behind(routes: Sequence[Route], outside: Container[str]) -> list[str]:
+    """Return the subnets that a router reaches through other ports than the outside ones, except default routes."""
+    leaving = [route.cidr for route in routes if route.port in outside]
+    cidrs: list[str] = []
+    for cidr, port in routes:
+        if port not in outside and not is_default_route(cidr):
+            # the longest prefix wins
+            cidrs += without(cidr, [other for other in leaving if size_of(other) <= size_of(cidr)])
+    return list(dict.fromkeys(cidrs))
+
+
+def gateway_ports(ports: Iterable[Row]) -> set[str]:
+    """Return the names of the distributed gateway ports."""
+    return {str(port.get("name")) for port in ports if port.get("gateway_chassis") or port.get("ha_chassis_group")}

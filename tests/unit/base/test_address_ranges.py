@@ -8,7 +8,7 @@ from __future__ import annotations
 import operator
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.address_ranges import AddressRanges
+from ansible_collections.northbound.ovn.plugins.module_utils._base.address_ranges import AddressRanges
 from hypothesis import given
 from hypothesis import strategies as st
 from netaddr import IPNetwork, IPSet

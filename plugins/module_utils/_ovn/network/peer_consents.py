@@ -8,14 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Optional
 
-from .._base.addresses import number_of, subnet_of
-from . import marks
-from .tables.columns import OWNER_KEY
-
-
-def peer_link(network: str, peer: str) -> str:
-    """Return the name of a network's router port for a peer. No name has a colon, so it is never that of a subnet."""
-    return f"{network}-to-peer:{peer}"
+from ..._base.addresses import number_of, subnet_of
+from .. import marks
+from ..tables.columns import OWNER_KEY
+from .names import RowNames
 
 
 class PeerConsent(NamedTuple):
@@ -37,7 +33,7 @@ class PeerConsent(NamedTuple):
     @property
     def port(self) -> str:
         """The name of its router port."""
-        return peer_link(self.network, self.peer)
+        return RowNames(self.network).peer_link(self.peer)
 
     def leads_to(self, address: str) -> bool:
         """Return whether an address is in the `cidr` of the peer."""
@@ -57,7 +53,7 @@ def consent_of(router_port: Mapping[str, Any]) -> Optional[PeerConsent]:
     ids = router_port["external_ids"]
     network = ids.get(OWNER_KEY)
     peer = ids.get(marks.PEER)
-    if not network or not peer or router_port["name"] != peer_link(network, peer):
+    if not network or not peer or router_port["name"] != RowNames(network).peer_link(peer):
         return None
     return PeerConsent(
         network=network,

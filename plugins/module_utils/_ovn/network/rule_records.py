@@ -9,11 +9,12 @@ from collections.abc import Mapping
 from enum import IntEnum
 from typing import Any, NamedTuple, Optional
 
-from .match.acl_terms import RULE_PRIORITY
-from .match.contents import address_of, parsed
-from .match.lexer import GROUP, SET, NumberToken
-from .match.tree import And, Cmp, Name, Node, Or
+from ..match.acl_terms import RULE_PRIORITY
+from ..match.contents import address_of, parsed
+from ..match.lexer import GROUP, SET, NumberToken
+from ..match.tree import And, Cmp, Name, Node, Or
 
+ACTIONS = ("allow", "drop", "reject")
 _PROTOCOLS = ("tcp", "udp", "sctp", "icmp", "icmp6")
 _PORT_FIELDS = {"tcp.dst": "tcp", "udp.dst": "udp", "sctp.dst": "sctp"}
 _ICMP_PROTOCOLS = {"icmp4": "icmp", "icmp6": "icmp6"}
@@ -47,6 +48,7 @@ class RuleRecord(NamedTuple):
     :param ports: the first and last port of each range.
     :param ends: its `from` or `to`; none for all addresses.
     :param family: the only IP version, or 0.
+    :param subnets_are_addresses: it was read from a match, which has the addresses of a subnet but not its name.
     """
 
     group: str
@@ -65,11 +67,22 @@ class RuleRecord(NamedTuple):
     meter: str = ""
     name: str = ""
     comment: str = ""
+    subnets_are_addresses: bool = False
 
     @property
     def is_refusal(self) -> bool:
         """Whether it drops or rejects."""
         return self.action != "allow"
+
+    @property
+    def direction(self) -> str:
+        """The value of its `direction` key."""
+        return "ingress" if self.is_ingress else "egress"
+
+    @property
+    def names_internet(self) -> bool:
+        """Whether its `from` or `to` has `internet`."""
+        return any(end.kind is EndKind.INTERNET for end in self.ends)
 
     def without_remarks(self) -> RuleRecord:
         """Return the rule with only the fields that select packets."""
@@ -103,6 +116,7 @@ def rule_of(acl: Mapping[str, Any], port_group: str, groups: Mapping[str, str]) 
         meter=str(acl.get("meter") or ""),
         name=str(acl.get("name") or ""),
         comment=str((acl.get("external_ids") or {}).get("comment", "")),
+        subnets_are_addresses=True,
     )
     first, *terms = expression.tree.nodes if isinstance(expression.tree, And) else [expression.tree]
     if not _is_equal(first, "outport" if rule.is_ingress else "inport", Name(GROUP, port_group)):

@@ -1,22 +1,22 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the rows of a network say, in the words of its options.
+"""The records of a stored network.
 
-The fields have the names of the options. `None` is a value that the rows do not show, such as the domain of a subnet
-without DHCP and workloads.
+The fields are named after the keys of a definition. `None` is a value that the rows do not show, such as the domain of
+a subnet without DHCP and workloads.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
 from enum import Enum
 from typing import Any, NamedTuple, Optional, Union
 
-from ...._ovn import marks
-from ...._ovn.rule_records import RuleRecord
+from .rule_records import RuleRecord
 
 Texts = tuple[str, ...]
+OFF: Texts = ("false",)  # the value of `dhcp` or `port_security` if it is turned off
+DEFAULT_LEASE_TIME = 3600  # seconds
 
 
 class Topic(Enum):
@@ -64,6 +64,11 @@ class SubnetRecord(NamedTuple):
     link_local: Optional[str]
     dhcp: Texts
 
+    @property
+    def at_router(self) -> bool:
+        """Whether the network's router has a port in this subnet."""
+        return not self.isolated and not self.physical
+
 
 class PeerRecord(NamedTuple):
     """This network's side of the link to a peer."""
@@ -73,25 +78,35 @@ class PeerRecord(NamedTuple):
     load_balancers: Texts
 
 
-def peers_in(marks_of_ports: Iterable[Mapping[str, str]]) -> dict[str, PeerRecord]:
-    """Return the peers by name, from `external_ids` of a network's router ports."""
-    peers = {}
-    for ids in marks_of_ports:
-        if marks.PEER in ids:
-            peers[ids[marks.PEER]] = PeerRecord(
-                cidr=tuple(ids.get(marks.CIDR, "").split()),
-                subnets=tuple(ids.get(marks.SUBNETS, "").split()),
-                load_balancers=tuple(ids.get(marks.LOAD_BALANCERS, "").split()),
-            )
-    return peers
-
-
 class PortForward(NamedTuple):
     """A port of the router's address that leads to a workload."""
 
     protocol: str
     outer: int
     inner: int
+
+
+class StoredListener(NamedTuple):
+    """One address and port of a load balancer or forward.
+
+    :param name: for a forward, the name of its workload; for a row of `document`, the name of the row.
+    :param backends: their addresses.
+    """
+
+    name: str
+    protocol: str
+    address: str
+    port: int
+    backends: Texts
+    backend_ports: frozenset[int]
+
+    @property
+    def endpoint(self) -> str:
+        """The address, port and protocol, such as `192.0.2.10:80/tcp`."""
+        if not self.port:
+            return f"{self.address}/{self.protocol}"
+        host = f"[{self.address}]" if ":" in self.address else self.address
+        return f"{host}:{self.port}/{self.protocol}"
 
 
 class WorkloadRecord(NamedTuple):
@@ -142,11 +157,14 @@ class GroupRecord(NamedTuple):
 
 
 class UnmatchedRecord(NamedTuple):
-    """What happens to packets that no rule allows, if it is not the default."""
+    """The handling of packets that no rule allows.
 
-    action: str
-    log: bool
-    rate: int
+    :param rate: the lines per second that a chassis logs for these packets, and for each deny rule.
+    """
+
+    action: str = "drop"
+    log: bool = False
+    rate: int = 20
 
 
 AnyRecord = Union[UplinkRecord, SubnetRecord, PeerRecord, WorkloadRecord, BalancerRecord, GroupRecord, UnmatchedRecord]
@@ -162,6 +180,10 @@ class NetworkRecords(NamedTuple):
     balancers: dict[str, BalancerRecord]
     groups: dict[str, GroupRecord]
     unmatched: dict[str, UnmatchedRecord]
+
+    def cidrs(self) -> dict[str, Texts]:
+        """Return the addresses of each subnet."""
+        return {name: subnet.cidr for name, subnet in self.subnets.items()}
 
     def by_topic(self) -> dict[Topic, dict[str, Any]]:
         """Return all records."""

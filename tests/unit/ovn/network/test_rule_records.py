@@ -8,13 +8,11 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.changes.phrases import (
-    names_text,
-    rule_text,
-)
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.phrases import names_text
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.security_groups import port_groups
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.rule_records import rule_of
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_records import rule_of
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_text import rule_text
 
 GROUPS = {"sg_a_b": "a-b"}
 
@@ -22,22 +20,22 @@ GROUPS = {"sg_a_b": "a-b"}
 @pytest.mark.parametrize(
     ("keys", "words"),
     [
-        ({}, "everything from anywhere"),
-        ({"family": "ipv6"}, "everything from anywhere, only IPv6"),
-        ({"from": "0.0.0.0/0"}, "everything from anywhere, only IPv4"),
-        ({"from": ["0.0.0.0/0", "::/0"]}, "everything from anywhere"),
-        ({"from": ["0.0.0.0/0", "fd00::/8"]}, "everything from 0.0.0.0/0, fd00::/8"),
-        ({"from": ["10.0.0.1", {"group": "a-b"}]}, "everything from group a-b, 10.0.0.1"),
-        ({"from": {"group": "a-b"}, "family": "ipv4"}, "everything from group a-b, only IPv4"),
-        ({"from": {"address_set": "admins"}}, "everything from address set admins"),
+        ({}, "any protocol from anywhere"),
+        ({"family": "ipv6"}, "any protocol (IPv6) from anywhere"),
+        ({"from": "0.0.0.0/0"}, "any protocol (IPv4) from anywhere"),
+        ({"from": ["0.0.0.0/0", "::/0"]}, "any protocol from anywhere"),
+        ({"from": ["0.0.0.0/0", "fd00::/8"]}, "any protocol from 0.0.0.0/0, fd00::/8"),
+        ({"from": ["10.0.0.1", {"group": "a-b"}]}, "any protocol from group a-b, 10.0.0.1"),
+        ({"from": {"group": "a-b"}, "family": "ipv4"}, "any protocol (IPv4) from group a-b"),
+        ({"from": {"address_set": "admins"}}, "any protocol from address set admins"),
         ({"protocol": "udp"}, "udp from anywhere"),
         ({"protocol": "tcp", "ports": ["8000-8010"]}, "tcp 8000-8010 from anywhere"),
         ({"protocol": "sctp", "ports": [80, "1-9", 22]}, "sctp 1-9, 22, 80 from anywhere"),
         ({"protocol": "icmp"}, "icmp from anywhere"),
         ({"protocol": "icmp", "type": 3, "code": 0}, "icmp type 3 code 0 from anywhere"),
         ({"protocol": "icmp6", "type": 128}, "icmp6 type 128 from anywhere"),
-        ({"protocol": "vrrp"}, "protocol 112 from anywhere"),
-        ({"stateful": False, "comment": "why"}, 'everything from anywhere, stateless, comment "why"'),
+        ({"protocol": "vrrp"}, "vrrp from anywhere"),
+        ({"stateful": False, "comment": "why"}, 'any protocol from anywhere, stateless, comment "why"'),
     ],
 )
 def test_words_of_a_rule(keys: dict[str, Any], words: str) -> None:

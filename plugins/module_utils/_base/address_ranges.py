@@ -12,7 +12,7 @@ from bisect import bisect_right
 from collections.abc import Iterable
 from ipaddress import ip_address, summarize_address_range
 
-from ..._base.addresses import IPV6, SubnetRange, subnet_of, text_of
+from .addresses import IPV6, SubnetRange, subnet_of, text_of
 
 EVERYTHING = {4: SubnetRange(0, (1 << 32) - 1, "0.0.0.0/0"), 6: SubnetRange(IPV6, 2 * IPV6 - 1, "::/0")}
 
@@ -68,10 +68,14 @@ class AddressRanges:
     def has(self, address: str) -> bool:
         """Whether an address is among them."""
         cidr = subnet_of(address)
-        if cidr is None:
-            return False
-        index = bisect_right(self._ranges, (cidr.first, EVERYTHING[6].last))
-        return index > 0 and cidr.last <= self._ranges[index - 1][1]
+        return cidr is not None and self._covers(cidr.first, cidr.last)
+
+    def __contains__(self, address: int) -> bool:
+        return self._covers(address, address)
+
+    def _covers(self, first: int, last: int) -> bool:
+        index = bisect_right(self._ranges, (first, EVERYTHING[6].last))
+        return index > 0 and last <= self._ranges[index - 1][1]
 
     def of_version(self, version: int) -> AddressRanges:
         """Return the addresses of one IP version."""

@@ -1,18 +1,17 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The words for lists of names and ports, and for rules. Pure."""
+"""The words for lists of names and ports. Pure."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from itertools import groupby
 
-from ...._base.errors import few
-from ...._ovn.rule_phrases import end_text, range_text, traffic_text
-from ...._ovn.rule_records import EndKind, RuleEnd, RuleRecord
-from .records import PortForward, SubnetRecord
+from ..._base.errors import few
+from ..._ovn.network.records import PortForward
+from ..._ovn.network.rule_text import range_text
 
 MANY = 10  # longer lists of names are shortened, and more changes of the same kind share a line
 _NUMBERED = re.compile(r"(.*?)([0-9]{1,18})", re.DOTALL)
@@ -62,34 +61,3 @@ def forward_texts(forwards: Iterable[PortForward]) -> Iterator[str]:
     for (protocol, shift), alike in groupby(sorted(forwards), lambda port: (port.protocol, port.inner - port.outer)):
         for first, last in _runs(forward.outer for forward in alike):
             yield f"{protocol} {range_text(first, last)} to port {range_text(first + shift, last + shift)}"
-
-
-def rule_text(rule: RuleRecord, subnets: Mapping[str, SubnetRecord]) -> str:
-    """Return the words for a rule, such as `allows tcp 5432 from group web`."""
-    ends = _ends_text(rule.ends, subnets) or "anywhere"
-    if rule.excepted:
-        ends += f" except {_ends_text(rule.excepted, subnets)}"
-    parts = [f"{rule.action}s {traffic_text(rule)} {'from' if rule.is_ingress else 'to'} {ends}"]
-    if rule.family:
-        parts.append(f"only IPv{rule.family}")
-    if not rule.is_stateful:
-        parts.append("stateless")
-    if rule.log:
-        parts.append("logged")
-    for key in ("severity", "meter", "name", "comment"):
-        if value := getattr(rule, key):
-            parts.append(f'{key} "{value}"')
-    return ", ".join(parts)
-
-
-def _ends_text(ends: frozenset[RuleEnd], subnets: Mapping[str, SubnetRecord]) -> str:
-    """Return the words for `from` or `to`. All addresses of a subnet get its name."""
-    remaining = set(ends)
-    parts = []
-    for name, subnet in sorted(subnets.items(), key=lambda entry: (entry[1].isolated, entry[0])):
-        cidrs = {RuleEnd(EndKind.ADDRESS, cidr) for cidr in subnet.cidr}
-        if cidrs and cidrs <= remaining:
-            remaining -= cidrs
-            parts.append(f"subnet {name} ({', '.join(subnet.cidr)})")
-    parts += map(end_text, sorted(remaining))
-    return ", ".join(parts)
