@@ -335,6 +335,9 @@ releases:
       - description: 'Internal: Apply or compare the documents of a repository'
         name: repository
         namespace: ''
+      - description: 'Internal: Plan or write the documents of several owners'
+        name: repository_step
+        namespace: ''
       - description: Manage rows of any OVSDB table
         name: row
         namespace: ''

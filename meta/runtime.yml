@@ -49,6 +49,7 @@ action_groups:
     - port_group
     - port_pool
     - qos
+    - repository_step
     - sample_collector
     - sampling_app
     - ssl

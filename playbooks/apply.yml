@@ -8,6 +8,7 @@
 - name: Read the documents
   ansible.builtin.import_playbook: plays/documents.yml
   vars:
+    __ovn_playbook: apply
     __ovn_settings:
       ovn_expectations: "{{ ovn_expectations | default([]) }}"
       ovn_apply_wait: "{{ ovn_apply_wait | default('hv', true) }}"
@@ -40,15 +41,10 @@
               prune_limit: "{{ '' if ovn_apply_prune_limit | default('') is none else ovn_apply_prune_limit | default('') }}"
               only_own: "{{ ovn_apply_only_own | default(false) }}"
               repository: "{{ ovn_documents_repository | default('', true) }}"
-              managed_elsewhere: "{{ ovn_managed_elsewhere | default([], true) }}"
               wait: "{{ ovn_apply_wait | default('hv', true) }}"
               comment: "{{ ovn_apply_comment | default(awx_project_revision | default(''), true) }}"
             defaults:
               topology: "{{ __ovn_topology | combine(__ovn_timeout) }}"
-              network: "{{ __ovn_topology | combine(__ovn_timeout) }}"
-              topology_owner_info: "{{ __ovn_northbound | combine(__ovn_timeout) }}"
-              sync: "{{ __ovn_both | combine(__ovn_timeout) }}"
-              port_binding_info: "{{ __ovn_southbound | combine(__ovn_timeout) }}"
               reachability: "{{ __ovn_tests | combine(__ovn_timeout, {'answer_by': ovn_apply_answer_by | default('auto', true)}) }}"
           register: __ovn_outcome
           diff: true # a change of others that prevents a rollback is shown also without --diff

@@ -4,6 +4,8 @@
 #   ansible-playbook northbound.ovn.drift
 - name: Read the documents
   ansible.builtin.import_playbook: plays/documents.yml
+  vars:
+    __ovn_playbook: drift
 
 - name: Detect drift
   hosts: "{{ __ovn_chosen_host }}"
@@ -22,11 +24,8 @@
             given:
               repository: "{{ ovn_documents_repository | default('', true) }}"
               trusted: "{{ ovn_drift_trusted | default([], true) }}"
-              managed_elsewhere: "{{ ovn_managed_elsewhere | default([], true) }}"
             defaults:
               topology: "{{ __ovn_topology | combine({'timeout': __ovn_timeout}) }}"
-              network: "{{ __ovn_topology | combine({'timeout': __ovn_timeout}) }}"
-              topology_owner_info: "{{ __ovn_northbound | combine({'timeout': __ovn_timeout}) }}"
           register: __ovn_outcome
           check_mode: true
           diff: true

@@ -20,10 +20,11 @@
     - name: Prepare the run
       block:
         - name: Check the variables
-          northbound.ovn.plan:
-            name: undo_settings
+          northbound.ovn.repository:
+            step: read
             given:
-              owner: "{{ ovn_owner | default([], true) }}"
+              playbook: undo
+              selected: "{{ ovn_owner | default([], true) }}"
               user: "{{ __ovn_user }}"
               settings: "{{ __ovn_shared_settings | combine(__ovn_settings) }}"
           vars:
@@ -31,7 +32,7 @@
               ovn_undo_wait: "{{ __ovn_wait }}"
               ovn_undo_timeout: "{{ __ovn_timeout }}"
               ovn_undo_digest: "{{ ovn_undo_digest | default(false, awx_job_id is defined) }}" # a survey passes no answer as an empty variable
-          register: __ovn_run
+          register: __ovn_repository
           run_once: true
 
         - name: Select a central host
@@ -40,91 +41,65 @@
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml
 
-- name: Find the last change of the owner
+- name: Find the last change of the owners
   hosts: "{{ __ovn_responding_hosts }}"
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]
   vars: *settings
   module_defaults:
-    northbound.ovn.topology_history_info: "{{ __ovn_northbound }}"
-    northbound.ovn.topology: "{{ __ovn_topology }}"
+    northbound.ovn.repository_step: "{{ __ovn_topology }}"
   tasks:
-    - name: Find the change and its backup
+    - name: Find the change and its backups
       block:
-        - name: Read the last change
-          northbound.ovn.topology_history_info:
-            owner: "{{ __ovn_run.owner }}"
-            limit: 1
-          register: __ovn_history
-          run_once: true
-
-        - name: Search for the backup of the change
-          northbound.ovn.topology:
-            owner: "{{ __ovn_run.owner }}"
-            undo: true
+        - name: Search for the backups of the change
+          northbound.ovn.repository_step:
+            step: find_backups
+            owners: "{{ __ovn_repository.content.run.owners }}"
             timeout: "{{ __ovn_timeout }}"
-          register: __ovn_backup
-          check_mode: true
-          diff: false
-          changed_when: false # only a search
-          failed_when: false # the next tasks report it
+          register: __ovn_search
+          failed_when: false # the next task reports it
 
-        - name: Select the host that has the backup
+        - name: Select the host that has the backups
           northbound.ovn.plan:
             name: undo_host
-            reported: {backups: __ovn_backup}
-            given:
-              owner: "{{ __ovn_run.owner }}"
-              changes: "{{ __ovn_history.changes }}"
+            reported: {searches: __ovn_search}
           register: __ovn_undo
           run_once: true
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml
 
-- name: Roll back the last change of the owner
+- name: Roll back the last change of the owners
   hosts: "{{ __ovn_backup_host }}"
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]
   vars: *settings
-  module_defaults:
-    northbound.ovn.topology: "{{ __ovn_topology }}"
-    northbound.ovn.sync: "{{ __ovn_both }}"
   tasks:
-    - name: Restore the backup
+    - name: Restore the backups
       block:
         - name: Roll back the change
-          northbound.ovn.topology:
-            owner: "{{ __ovn_run.owner }}"
-            undo: true
-            digest: "{{ ovn_undo_digest | default(omit, true) }}"
-            user: "{{ __ovn_run.user }}"
-            comment: "{{ ovn_undo_comment | default(omit, true) }}"
-            timeout: "{{ __ovn_timeout }}"
-          register: __ovn_result
-          diff: true
+          northbound.ovn.repository:
+            step: undo
+            content: "{{ __ovn_repository.content }}"
+            given:
+              diff: "{{ ansible_diff_mode }}"
+              digest: "{{ ovn_undo_digest | default('', true) }}"
+              wait: "{{ __ovn_wait }}"
+              comment: "{{ ovn_undo_comment | default('', true) }}"
+              changes: "{{ __ovn_undo.changes }}"
+            defaults:
+              topology: "{{ __ovn_topology | combine({'timeout': __ovn_timeout}) }}"
+          register: __ovn_outcome
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml
 
-    - name: Wait for the rollback
-      block:
-        - name: Wait until the rollback is in effect
-          northbound.ovn.sync:
-            wait: "{{ __ovn_wait }}"
-            timeout: "{{ __ovn_timeout }}"
-          when: __ovn_result is changed and __ovn_wait != 'none' and not ansible_check_mode
-      rescue:
-        - name: End with the reason
-          ansible.builtin.import_tasks: tasks/stopped.yml
-          vars:
-            __ovn_after_failure:
-              - The rollback is in the Northbound, but not confirmed to be in effect.
-              - "Do not run this playbook again: a second run would restore the change."
-
-    - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_result | northbound.ovn.undo_lines(__ovn_run.owner, __ovn_undo.notes, ansible_check_mode) + __ovn_choice.lines }}"
-        artifacts: "{{ {'ovn_undo_digest': __ovn_result.digest} if ansible_check_mode else {} }}"
+    - name: End with the answer
+      ansible.builtin.import_tasks: tasks/answer.yml
+      vars:
+        __ovn_answer:
+          lines: "{{ __ovn_outcome.lines + __ovn_choice.lines }}"
+          failure: "{{ __ovn_outcome.failure }}"
+          artifacts: "{{ __ovn_outcome.artifacts }}"

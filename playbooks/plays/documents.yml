@@ -19,11 +19,16 @@
           northbound.ovn.repository:
             step: read
             given:
+              playbook: "{{ __ovn_playbook }}"
               directory: "{{ ovn_documents | default('documents', true) }}"
               order: "{{ ovn_owners | default([], true) }}"
               selected: "{{ ovn_owner | default([], true) }}"
               user: "{{ __ovn_user }}"
-              settings: "{{ __ovn_shared_settings | combine(__ovn_settings | default({})) }}"
+              settings: "{{ __ovn_shared_settings | combine(__ovn_selection, __ovn_settings | default({})) }}"
+          vars:
+            __ovn_selection: # in a survey of AWX, an empty answer selects all owners
+              ovn_owner: "{{ ovn_owner | default(false, awx_job_id is defined) }}"
+              ovn_owners: "{{ ovn_owners | default(false, awx_job_id is defined) }}"
           register: __ovn_repository
           run_once: true
 

@@ -14,7 +14,7 @@ __ovn_shared_settings:
   ovn_southbound: "{{ ovn_southbound | default({}) }}"
   ovn_documents_site: "{{ ovn_documents_site | default(false) }}"
 
-# The options of all calls of the modules topology and network.
+# The options of all calls of the repository_step module.
 __ovn_topology: >-
   {{ __ovn_both | combine({'site': ovn_documents_site | default(none, true), 'managed_elsewhere': ovn_managed_elsewhere | default([], true),
                            'backup_dir': ovn_documents_backup_dir | default(none, true)}

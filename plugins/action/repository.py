@@ -2,7 +2,7 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Read the documents of a repository, and apply or compare them. The module of the same name has the documentation."""
+"""Read the documents of a repository, and apply, compare or undo them. The module has the documentation."""
 
 from __future__ import annotations
 
@@ -13,12 +13,14 @@ from typing import Any
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import lookup_loader
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.documents import (
-    document_networks,
-    document_settings,
-)
+from ansible.utils.vars import load_extra_vars
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun, ApplySettings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import find_drift
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.settings import (
+    document_networks,
+    document_settings,
+    undo_settings,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.site import (
     DocumentSite,
     HostLost,
@@ -26,19 +28,21 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.si
     StepFailed,
     succeeded,
 )
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.slips import hidden_approval, near_misses
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.undo import UndoSettings, undo
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.screen import is_read_by_people
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.summary_first import show_summary
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import make_printable
 
 SPEC = {
-    "step": {"type": "str", "required": True, "choices": ["read", "apply", "drift"]},
+    "step": {"type": "str", "required": True, "choices": ["read", "apply", "drift", "undo"]},
     "given": {"type": "dict", "required": True},
     "content": {"type": "dict", "default": {}},
     "defaults": {"type": "dict", "default": {}},
 }
 _LOST = (
-    "The connection to {host} was lost, and nothing was rolled back after that. "
-    "Run the playbook again; it uses the first central host that responds."
+    "The connection to {host} was lost. A change is written for all owners or for none. "
+    "Run the playbook with --check to see the state; it uses the first central host that responds."
 )
 
 
@@ -58,7 +62,7 @@ class ActionModule(ActionBase):
         self._warnings = []
         try:
             if options["step"] == "read":
-                return {**result, "changed": False, "content": self._read(options["given"])}
+                return {**result, "changed": False, "content": self._read(**options["given"])}
             return {**result, **self._use_site(options)}
         except StepFailed as e:
             return {**result, "failed": True, "msg": make_printable(f"Nothing was changed.\n{e}")}
@@ -67,7 +71,11 @@ class ActionModule(ActionBase):
             self.say(lost)  # no later task runs on an unreachable host
             return {**result, "unreachable": True, "msg": make_printable(str(e))}
 
-    def _read(self, given: Mapping[str, Any]) -> Result:
+    def _read(self, playbook: str = "apply", **given: Any) -> Result:
+        notes = self._check_guards(playbook)
+        if playbook == "undo":
+            return {"run": succeeded(undo_settings(**given)), "documents": {}, "notes": notes}
+
         run = succeeded(document_settings(**given))
         lookup = lookup_loader.get("northbound.ovn.document", loader=self._loader, templar=self._templar)
         documents = {}
@@ -76,46 +84,70 @@ class ActionModule(ActionBase):
                 (documents[owner],) = lookup.run([directory], self._variables)
             except AnsibleError as e:
                 raise StepFailed([f"{owner}: {e}"]) from e
-        networks = succeeded(document_networks(documents))["owners"]
+        succeeded(document_networks(documents))
+
         texts = {owner: json.dumps(document) for owner, document in documents.items()}
-        return {"run": run, "documents": texts, "networks": networks}
+        return {"run": run, "documents": texts, "notes": notes}
+
+    def _check_guards(self, playbook: str) -> list[str]:
+        """Fail if the command has a slip that disables a guard. Return the messages about those in the inventory."""
+        messages = near_misses(playbook, self._variables)
+        refusals = [messages[name] for name in load_extra_vars(self._loader) if name in messages]
+        if not self._task.check_mode:
+            refusals += hidden_approval(playbook, self._variables)
+        if refusals:
+            raise StepFailed(refusals)
+        return list(messages.values())
 
     def _use_site(self, options: Mapping[str, Any]) -> Result:
-        site = DocumentSite(self, defaults=options["defaults"], **options["content"])
+        content = options["content"]
+        given = options["given"]
+        site = DocumentSite(self, content["run"], content["documents"], options["defaults"])
+        check = bool(self._task.check_mode)
+        for note in content["notes"]:
+            self.add_warning(note)
+
         unmet = []
         if options["step"] == "drift":
-            answer = find_drift(site, **options["given"])
+            answer = find_drift(site, **given)
+        elif options["step"] == "undo":
+            answer = undo(site, UndoSettings(check=check, **given))
         else:
-            run = ApplyRun(site, ApplySettings(check=bool(self._task.check_mode), **options["given"]))
+            run = ApplyRun(site, ApplySettings(check=check, **given))
             answer = run.answer()
             unmet = [f"{failure['name']}: {failure['summary']}" for failure in run.failures]
-            self._warnings += make_printable(run.warnings)
+
         return {
-            **make_printable({**answer._asdict(), "unmet": unmet}),
+            **make_printable({**answer._asdict(), "lines": [*answer.lines, *content["notes"]], "unmet": unmet}),
             "changed": answer.changed or bool(self._diffs),  # Ansible shows only the diff of a change
             "diff": self._diffs,
             "warnings": self._warnings,
         }
 
-    def call(self, module: str, options: Mapping[str, Any], check: bool = False, diff: bool = False) -> Result:
-        """Run a module as a task with `check_mode` and `diff` would, and keep its warnings and its diff."""
-        modes = self._task.check_mode, self._task.diff
-        self._task.check_mode = check or self._task.check_mode
+    def call(self, options: Mapping[str, Any], diff: bool) -> Result:
+        """Run the module as a task with `diff` would, and keep its warnings."""
+        task_diff = self._task.diff
         self._task.diff = diff
         try:
-            result = dict(self._execute_module(f"northbound.ovn.{module}", dict(options), task_vars=self._variables))
+            result = self._execute_module("northbound.ovn.repository_step", dict(options), task_vars=self._variables)
         except AnsibleConnectionFailure as e:
             raise HostLost(str(e)) from e
-        except Exception as e:  # noqa: BLE001 - as in a task, any error is a failure, after which the rollback must run
+        except AnsibleError as e:
             return {"failed": True, "msg": str(e)}
         finally:
-            self._task.check_mode, self._task.diff = modes
-        self._warnings += [warning for warning in result.get("warnings") or () if warning not in self._warnings]
-        if diff and result.get("changed") and result.get("diff"):
-            if not self._task.no_log:
-                show_summary(self._display, result["diff"])
-            self._diffs.append(result["diff"])
-        return result
+            self._task.diff = task_diff
+        self._warnings += result.get("warnings") or ()
+        return dict(result)
+
+    def show(self, diff: Result) -> None:
+        """Print the summary of a diff at once, and its rows with the result."""
+        if not self._task.no_log:
+            show_summary(self._display, diff)
+        self._diffs.append(diff)
+
+    def add_warning(self, warning: str) -> None:
+        """Add a warning to the result."""
+        self._warnings.append(make_printable(warning))
 
     def say(self, line: str) -> None:
         """Print a line at once."""

@@ -13,7 +13,7 @@ class ModuleDocFragment:
 options:
   backup:
     description:
-      - Before a change, save the rows of the owner to RV(backup_file), with the values that the task changes in other
+      - Before a change, save the rows of the owner to C(backup_file), with the values that the task changes in other
         rows. A rollback with O(northbound.ovn.topology#module:undo) needs this file.
       - V(true) backs up every change, and changes nothing if that fails.
       - If the task does not have this option, it still backs up a change to the rows of another owner, and, if it
@@ -33,7 +33,7 @@ options:
     default: 20
   digest:
     description:
-      - RV(digest) of an earlier run in check mode. If the task would now make another change, it fails and writes
+      - C(digest) of an earlier run in check mode. If the task would now make another change, it fails and writes
         nothing. It succeeds if there is nothing to change.
     type: str
   site:

@@ -415,95 +415,22 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 
 quick_start()
 
-from functools import partial
-from typing import Any, Optional
+from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import write_file
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.names import INTERNET
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.finder import IslandFinder
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.island import Island
-from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
-from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC
+from ansible_collections.northbound.ovn.plugins.module_utils._task.expectations import (
+    EXPECTATIONS_SPEC,
+    spell_out,
+    verify_expectations,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import has_change, has_no_site, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
-from ansible_collections.northbound.ovn.plugins.module_utils._task.sliced_site import SliceRequest
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.ends import SENDERS, SERVICES
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.expect import ANY
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.islands import NamedIslands
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.junit import junit
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.outcomes import Tools
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.reachability import check
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import checked_states
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import next_step
 
-LIST: dict[str, Any] = {"type": "list", "elements": "str"}
-END: dict[str, Any] = {**dict.fromkeys(SENDERS, LIST), INTERNET: {"type": "bool"}}
-EXPECTATION: dict[str, Any] = {
-    "name": {"type": "str"},
-    "expect": {"type": "str", "choices": ["allow", "deny"], "required": True},
-    "from": {"type": "dict", "required": True, "options": END},
-    "to": {"type": "dict", "required": True, "options": {**END, **dict.fromkeys(SERVICES, LIST)}},
-    "packets": {"type": "str", "choices": ["one", "any"], "default": "one"},
-    "protocol": {"type": "str", "choices": ["tcp", "udp", "sctp", "icmp", "ip"], "default": "icmp"},
-    "destination_ports": {"type": "list", "elements": "raw"},
-    "ip_version": {"type": "int", "choices": [4, 6]},
-    "gateway": {"type": "str"},
-    "source": {"type": "str"},
-    "source_mac": {"type": "str"},
-}
-MATRIX: dict[str, Any] = {
-    "expectations": {"type": "list", "elements": "dict", "required": True, "options": EXPECTATION},
-    "network": {"type": "str"},
-    "ct_state": {"type": "str", "default": "new"},
-    "ecmp_member": {"type": "int", "default": 1},
-    "junit": {"type": "path"},
-    "warn_simulated": {"type": "bool", "default": True},
-}
 SHOWN = 10  # number of failures in the message; the result has all of them
-
-
-def spell_out(params: dict[str, Any]) -> None:
-    """Replace the word internet by its dictionary."""
-    given = params.get("expectations")
-    entries = given if isinstance(given, list) else [given]
-    for entry in entries:
-        for end in ("from", "to"):
-            if isinstance(entry, dict) and entry.get(end) == INTERNET:
-                entry[end] = {INTERNET: True}
-
-
-def obstacle(params: dict[str, Any]) -> Optional[InvalidValue]:
-    """Return why real packets cannot answer the expectations; `None` if they can."""
-    for name, default in (("ct_state", "new"), ("ecmp_member", 1)):
-        if params[name] != default:
-            return InvalidValue(
-                option=name,
-                problem="packets always open new connections, and OVN selects the route",
-                remedy=f"omit {name}, or set answer_by to simulation",
-            )
-    return None
-
-
-def named_islands(params: dict[str, Any], finder: IslandFinder, given_network: Optional[str]) -> set[Island]:
-    """Return the parts of the site that the expectations name."""
-    preferred = given_network if params["network"] is None else params["network"]
-    return NamedIslands(finder, preferred).of(params["expectations"])
-
-
-def check_expectations(params: dict[str, Any], tools: Tools) -> dict[str, Any]:
-    """Return the result of each packet, and why real packets have not answered for all of them."""
-    (state,) = checked_states([params["ct_state"]])
-    if params["network"] is not None:
-        tools = tools._replace(network=params["network"])
-    checks, left_out, complaints = check(tools, params["expectations"], state, params["ecmp_member"])
-    simulated = [entry for entry in checks if entry["simulated_because"]]
-    because = None
-    if simulated:
-        because = f"{simulated[0]['title']}: {simulated[0]['simulated_because']}"
-        if len(simulated) > 1:
-            because += f" (and {len(simulated) - 1} more)"
-    return {"checks": checks, "left_out": left_out, "complaints": complaints, "simulated_because": because}
 
 
 def write_junit(path: str, checks: list[dict[str, Any]]) -> None:
@@ -531,20 +458,15 @@ def failure_message(params: dict[str, Any], checks: list[dict[str, Any]], failur
 
 def main() -> None:
     """Run the module."""
-    module = start(
-        {**ANSWER_SPEC, **MATRIX, **EARLIER_SPEC}, spell_out=spell_out, required_by={"with_earlier": ("with",)}
-    )
+    module = start(EXPECTATIONS_SPEC, spell_out=spell_out, required_by={"with_earlier": ("with",)})
     params = module.params
 
     def work() -> dict[str, Any]:
-        request = SliceRequest(partial(named_islands, params))
-        result = answer(module, partial(check_expectations, params), obstacle(params), request)
+        result = verify_expectations(module)
         checks = result["checks"]
         if params["junit"] and not module.check_mode:
             write_junit(params["junit"], checks)
-        failures = [entry for entry in checks if not entry["passed"]]
-        result = {"changed": False, "total": len(checks), "failures": failures, **result}
-        if failures:
+        if failures := result["failures"]:
             module.fail_json(msg=printable(failure_message(params, checks, failures)), **result)
         return result
 

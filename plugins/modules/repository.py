@@ -12,10 +12,9 @@ module: repository
 short_description: "Internal: Apply or compare the documents of a repository"
 version_added: 1.0.0
 description:
-  - Does the work of the playbooks C(northbound.ovn.apply) and C(northbound.ovn.drift). It calls
-    M(northbound.ovn.topology), M(northbound.ovn.network) and M(northbound.ovn.reachability) in one task, so that the
-    output does not grow with the number of owners.
-  - With O(step=apply) and O(step=drift), a refusal or a failed test does not fail the task, but sets RV(failure).
+  - Does the work of the C(northbound.ovn.apply), C(northbound.ovn.drift) and C(northbound.ovn.undo) playbooks. It
+    calls M(northbound.ovn.repository_step), and builds the answer.
+  - Except with O(step=read), a refusal or a failed test does not fail the task, but sets RV(failure).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -23,8 +22,9 @@ options:
     description:
       - V(read) checks the variables, and reads the documents on the controller.
       - V(apply) tests and writes them, and rolls them back after a failure. V(drift) only compares them.
+      - V(undo) restores the backups of the owners' last changes.
     type: str
-    choices: [read, apply, drift]
+    choices: [read, apply, drift, undo]
     required: true
   given:
     description: The variables of the playbook that the step needs.
@@ -35,7 +35,7 @@ options:
     type: dict
     default: {}
   defaults:
-    description: For each module that the step calls, the options of all calls, such as C(remotes).
+    description: Options such as C(remotes), under C(topology) for the documents and C(reachability) for the tests.
     type: dict
     default: {}
 extends_documentation_fragment:

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any, Optional
+from typing import Any, NamedTuple, Optional
 
 from .._base.errors import InvalidValue, OvsdbError
 from .._base.ovsdb.client import Client
@@ -94,8 +94,21 @@ class CopyChange:
             raise
 
 
-def changes(params: Mapping[str, Any]) -> list[CopyChange]:
+class PlannedChange(NamedTuple):
+    """The operations that a run will write to the site. The `apply` playbook passes them in place of a document."""
+
+    operations: list[dict[str, Any]]
+    network: Optional[str] = None
+
+    def apply(self, client: Client, _chassis: ReadChassis) -> None:
+        """Write the rows."""
+        client.transact(self.operations)
+
+
+def changes(params: Mapping[str, Any]) -> list[CopyChange | PlannedChange]:
     """Return the documents of `with_earlier`, and then that of `with`. One can need the rows of another."""
+    if isinstance(params["with"], PlannedChange):
+        return [params["with"]]
     return [*earlier_changes(params), CopyChange("with", params["with"], params)]
 
 

@@ -18,17 +18,14 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import ConnectFailed, InvalidValue, OvsdbError
 from .._base.ovsdb.client import Client
+from .._manage.repository.parsed import ParsedDocument
 from .._manage.rows.expected import ExpectedRows
-from .._manage.topology.advice import document_advice, match_warnings
-from .._manage.topology.apply import TopologyOutcome, apply_topology
+from .._manage.topology.apply import TopologyOutcome
 from .._manage.topology.backup_files import Backups
 from .._manage.topology.diff import count
-from .._manage.topology.document import Problems, nodes
 from .._manage.topology.journal import Journal
-from .._manage.topology.options import ownership_of
 from .._manage.topology.plan import TreePlan
 from .._manage.topology.record import Record, check_site, last_change
-from .._manage.topology.spoofing import spoofing_warnings
 from .._manage.topology.undo import undo_command
 from .document_file import read
 from .match_options import checked_matches
@@ -63,7 +60,7 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         backups=_backups(module, owner) if owner else None,
         requires_backup=bool(params["backup"]) and not params.get("undo"),
         repository=params["repository"],
-        summarize=_summarize if module.check_mode or module._diff else None,  # it reads the whole network twice
+        summarize=summarize_network if module.check_mode or module._diff else None,  # it reads the whole network twice
     )
     try:
         yield record
@@ -77,7 +74,7 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         raise
 
 
-def _summarize(client: Client, plan: TreePlan) -> list[str]:
+def summarize_network(client: Client, plan: TreePlan) -> list[str]:
     """Return the lines for the change of a network, or for its rollback."""
     if not plan.ownership.owner or not (plan.ownership.derived or plan.ownership.restored):
         return []
@@ -144,22 +141,19 @@ def journal_of_site(client: Client, params: dict[str, Any]) -> Journal:
 
 def _apply(module: AnsibleModule, record: Record) -> dict[str, Any]:
     params = module.params
-    problems = Problems(checked_matches(params))
-    document = read(module, params["src"]) if params["src"] else params["document"]
-    rows = nodes(document, problems)
-    problems.raise_if_any()
-    ownership = ownership_of(params, document, problems)
+    content = read(module, params["src"]) if params["src"] else params["document"]
+    document = ParsedDocument(content, params, checked_matches(params))
     options = apply_options(module, record)
+
     with closing(northbound(params)) as client:
         if params["site"] is not None:
             journal_of_site(client, params)
-        if problems.matches:
-            warn(module, match_warnings(client, rows, problems.matches))
-        outcome = apply_topology(client, rows, ownership, batch=params["batch"], **options)
-        advice = [*document_advice(rows, client.schema), *spoofing_warnings(rows)]
+        warn(module, document.match_warnings(client))
+        outcome = document.apply(client, batch=params["batch"], **options)
+
     missing_rows = options["expected"].warnings if module.check_mode else []
-    warn(module, [*missing_rows, *outcome.warnings, *advice])
-    return result_of(module, outcome, record, f"topology of {ownership.owner}" if ownership.owner else "topology")
+    warn(module, [*missing_rows, *outcome.warnings])
+    return result_of(module, outcome, record, f"topology of {params['owner']}" if params["owner"] else "topology")
 
 
 def apply_options(module: AnsibleModule, record: Record) -> dict[str, Any]:

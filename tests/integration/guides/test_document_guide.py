@@ -20,7 +20,7 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
 from ansible_collections.northbound.ovn.tests.support.hostile import NEWEST_CORE, OLDEST_CORE, Trap, play
-from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis, northd
+from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
@@ -208,11 +208,11 @@ def test_rollback_and_undo(repository: Repository, directory: Path, core: Path) 
     assert "shop: the change was rolled back" in failed
     assert (repository.names("Address_Set"), repository.names("Port_Group")) == (set(), {"shop_web", "other"})
     assert "note" not in str(repository.nb.rows("Logical_Switch"))
-    shown = repository.play("undo", "--check", ovn_owner="provider")
+    shown = repository.play("undo", "--check", "--diff", ovn_owner="provider")
     assert f"by {getpass.getuser()} (Automatic rollback): changed 1 Logical_Switch" in shown
     assert '"note"' in shown
     assert "note" not in str(repository.nb.rows("Logical_Switch"))
-    repository.play("undo", ovn_owner="provider", ovn_undo_digest=_digest(shown))
+    assert "--- before" not in repository.play("undo", ovn_owner="provider", ovn_undo_digest=_digest(shown))
     assert "note" in str(repository.nb.rows("Logical_Switch"))
     trap.check(failed + shown)
     assert sorted(path.name for path in (directory / "backups").iterdir()) == ["provider", "shop"]
@@ -227,28 +227,6 @@ def test_rollback_keeps_changes_of_others(repository: Repository, nb: Ovsdb) -> 
     assert "shop: NOT rolled back" in failed
     assert "northbound.ovn.undo -e ovn_owner=shop --check" in failed
     assert nb.row("Logical_Switch_Port", ["name", "==", "web-2"])["enabled"] is False
-
-
-def test_failed_change_is_rolled_back(repository: Repository, sb: Ovsdb) -> None:
-    repository.variables["ovn_expectations"] = []
-    repository.add("provider", {"load_balancers": [{"name": "shared"}]})
-    repository.play("apply")
-    repository.add("provider", {})
-    repository.add("shop", {"logical_switches": [{"name": "new", "load_balancer": ["shared"]}]})
-    repository.add_central_hosts()
-    failed = repository.play("apply", ovn_apply_prune_limit="50%", fails="The change of shop failed")
-    assert "provider: the change was rolled back" in failed
-    assert repository.names("Load_Balancer") == {"shared"}
-    late_chassis(sb, "late")
-    failed = repository.play(
-        "apply",
-        ovn_owner="shop",
-        ovn_apply_timeout=5,
-        fails="The change of shop failed: wait: some chassis did not install the flows",
-    )
-    assert "shop: the change was rolled back" in failed
-    assert "The rollback is in the Northbound, but not confirmed" in failed
-    assert "new" not in repository.names("Logical_Switch")
 
 
 def test_short_form(repository: Repository, nb: Ovsdb, directory: Path) -> None:
@@ -304,7 +282,11 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
     crm.mkdir()
     repository.add("crm", {"name": "crm", "subnets": {"data": {"cidr": "10.7.0.0/24"}}})
     repository.play("apply", "-e", "ovn_apply_digest=", fails="ovn_apply_digest: is defined but empty")
-    repository.play("apply", awx_job_id=7, ovn_apply_digest="", ovn_apply_prune_limit=None)  # a survey without answers
+    repository.play("apply", "-e", "ovn_owner=", fails="ovn_owner: is defined but empty")
+    repository.play("apply", "-e", "ovn_digest=0", fails="did you mean ovn_apply_digest?")
+    empty_survey = {"awx_job_id": 7, "ovn_owner": "", "ovn_apply_digest": "", "ovn_apply_prune_limit": None}
+    repository.play("apply", awx_workflow_job_id=6, fails="the approval would guard nothing", **empty_survey)
+    repository.play("apply", **empty_survey)
     repository.add(
         "shop",
         {

@@ -5,33 +5,22 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterator, Mapping
-from dataclasses import replace
+import time
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun, ApplySettings
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.site import DocumentSite
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.responsive import wait_for_others
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository import change
 from ansible_collections.northbound.ovn.tests.support.copies import install
-from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl, simulation
 
-DEFAULTS = ApplySettings(
-    check=False,
-    diff=False,
-    expectations=[],
-    digest="",
-    prune_limit="100%",
-    only_own=False,
-    repository="",
-    managed_elsewhere=[],
-    wait="sb",
-    comment="",
-)
 CONNECTS = [{"from": {"ports": ["web-1"]}, "to": {"ports": ["web-2"]}, "expect": "allow"}]
 
 
@@ -44,37 +33,19 @@ def shop(**second_port: Any) -> dict[str, Any]:
 CHANGED = shop(external_ids={"note": "changed"})
 
 
-class CentralHost:
-    """Runs the modules. Just before the first write, it runs the ovn-nbctl commands of another team."""
-
-    def __init__(self, site: Site, commands: tuple[str, ...]) -> None:
-        self._site = site
-        self._commands = commands
-
-    def call(self, module: str, options: Mapping[str, Any], check: bool = False, diff: bool = False) -> Result:
-        if module == "topology" and not check and self._commands:
-            nbctl(self._site, *self._commands)
-            self._commands = ()
-        return run_module(module, options, check=check, diff=diff, fails=None, warnings=True)
-
-    def say(self, line: str) -> None:
-        print(line)
+def runs_of(site: Site, document: dict[str, Any]) -> RepositoryRuns:
+    runs = RepositoryRuns(site.nb, site.sb, site.directory)
+    runs.documents["shop"] = document
+    runs.test_options = simulation(site)
+    return runs
 
 
 def apply(site: Site, document: dict[str, Any], *meanwhile: str, fails: str = "", **settings: Any) -> None:
-    both = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}
-    defaults = {
-        "topology": both,
-        "sync": both,
-        "topology_owner_info": {"remotes": site.nb.remotes},
-        "port_binding_info": {"remotes": site.sb.remotes},
-        "reachability": simulation(site),
-    }
-    run = {"owners": ["shop"], "existing": ["shop"], "is_partial": False, "user": "test"}
-    documents = DocumentSite(CentralHost(site, meanwhile), run, {"shop": json.dumps(document)}, [], defaults)
-    answer = ApplyRun(documents, replace(DEFAULTS, **settings)).answer()
-    assert bool(answer.failure) is bool(fails), answer.lines
-    assert fails in "\n".join(answer.lines), answer.lines
+    """Just before the write, another team runs the ovn-nbctl commands in `meanwhile`."""
+    runs = runs_of(site, document)
+    if meanwhile:
+        runs.before_write = lambda: nbctl(site, *meanwhile)
+    runs.apply(fails, **{"wait": "sb", **settings})
 
 
 def second_port(site: Site) -> dict[str, Any]:
@@ -133,3 +104,31 @@ def test_prune_limit(site: Site) -> None:
     assert len(site.nb.rows("Logical_Switch_Port")) == 2
     apply(site, document, prune_limit="50%")
     assert site.nb.row("Logical_Switch_Port")["name"] == "web-1"
+
+
+def test_chassis_that_is_down_blocks_nothing(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(change, "_PATIENCE", 1)
+    late_chassis(site.sb, "powered-off")
+    answer = runs_of(site, CHANGED).apply(wait="hv")
+    assert [line for line in answer.lines if "already unresponsive" in line and line.endswith(": powered-off")]
+    assert "note" in dict(second_port(site)["external_ids"][1])
+
+
+@pytest.mark.slow
+def test_chassis_that_stops_after_the_write_is_waited_for_once(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    waits = []
+
+    def wait_briefly(northbound: Client, *arguments: Any) -> int:
+        waits.append(arguments)
+        late_chassis(site.sb, "crashed", "192.0.2.201")
+        northbound.deadline = time.monotonic() + 2
+        return wait_for_others(northbound, *arguments)
+
+    monkeypatch.setattr(change, "_PATIENCE", 1)
+    monkeypatch.setattr(change, "wait_for_others", wait_briefly)
+    late_chassis(site.sb, "powered-off")
+    answer = runs_of(site, CHANGED).apply("The change of shop failed: wait: ", wait="hv")
+    assert "powered-off" not in answer.lines[0]
+    assert "shop: the change was rolled back." in answer.lines
+    assert "The rollback is in the Northbound, but not confirmed to be in effect." in answer.lines
+    assert len(waits) == 1

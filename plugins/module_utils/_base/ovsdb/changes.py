@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from .schema import Schema, SchemaColumn
@@ -15,7 +15,7 @@ Values = Mapping[str, Any]  # the native values of a row, by column; an empty co
 
 
 class Changes:
-    """The changes that operations make. A new row has its symbolic name (`uuid-name`) as uuid.
+    """The changes that operations make. A new row goes by its symbolic name (`uuid-name`), if it has one.
 
     Operations that select their rows in another way than by uuid are ignored; no planner creates them.
     """
@@ -28,12 +28,14 @@ class Changes:
         for operation in operations:
             kind = operation["op"]
             if kind == "insert":
-                uuid = operation.get("uuid-name") or f"unnamed{id(operation)}"
+                uuid = operation.get("uuid-name") or operation.get("uuid") or f"unnamed{id(operation)}"
                 self._inserts.setdefault(operation["table"], {})[uuid] = operation
             elif kind in ("update", "mutate"):
-                self._updates.setdefault(operation["table"], {}).setdefault(_target(operation), []).append(operation)
+                self._updates.setdefault(operation["table"], {}).setdefault(
+                    selected_uuid(operation["where"]), []
+                ).append(operation)
             elif kind == "delete":
-                self._deleted.setdefault(operation["table"], set()).add(_target(operation))
+                self._deleted.setdefault(operation["table"], set()).add(selected_uuid(operation["where"]))
         self.tables = {*self._inserts, *self._updates, *self._deleted}
 
     def touches(self, *tables: str) -> bool:
@@ -163,9 +165,9 @@ def uuids_in(value: Any) -> list[str]:
     return [value] if value else []
 
 
-def _target(operation: Operation) -> str:
-    """Return the uuid of the row that an operation selects; empty if it selects rows in another way."""
-    for column, function, wire in operation["where"]:
+def selected_uuid(where: Iterable[Sequence[Any]]) -> str:
+    """Return the uuid of the row that conditions select; empty if they select rows in another way."""
+    for column, function, wire in where:
         if column == "_uuid" and function == "==":
             return str(wire[1])
     return ""

@@ -41,6 +41,10 @@ class Removals:
         self._examine(table, [uuid for uuid in doubtful if uuid not in self._is_unreferenced])
         return deleted.intersection(uuids) | {uuid for uuid in doubtful if self._is_unreferenced[uuid]}
 
+    def unreferenced(self, table: str) -> set[str]:
+        """Return all rows of a table that disappear without a `delete` operation."""
+        return self.among(table, self._dropped_references(table).keys() - self._changes.deleted(table))
+
     def _referring_columns(self, table: str) -> list[SchemaColumn]:
         """Return the columns whose references keep the rows of a table in the database."""
         if self._schema.is_root(table):

@@ -104,7 +104,19 @@ def wait_for_effect(
     except OvsdbError as e:
         e.warnings = known  # they can contain the reason
         raise
-    warnings = [*known, *_without_effect(client, southbound, target, rows, reported_next_hops)]
+    return [*known, *effect_warnings(client, southbound, level, target, rows, reported_next_hops)]
+
+
+def effect_warnings(
+    client: Client,
+    southbound: Callable[[], Client],
+    level: str,
+    target: int,
+    rows: Mapping[str, Collection[str]],
+    reported_next_hops: Collection[str],
+) -> list[str]:
+    """Warn about rows that have no effect, once the daemons have reached `target`."""
+    warnings = _without_effect(client, southbound, target, rows, reported_next_hops)
     if level == "hv":
         warnings += wait_for_backends(client, southbound, rows.get("Load_Balancer", ()))
     return warnings

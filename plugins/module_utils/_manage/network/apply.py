@@ -8,7 +8,7 @@ Each attempt reads what the network has, chooses what it lacks, and compiles a d
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple, Optional
 
@@ -36,7 +36,7 @@ from .advice import (
     resolver_warnings,
 )
 from .chassis import ChassisNetworks, gateways_for, tunnel_mtu
-from .choices import Holdings, choose, choose_gateways
+from .choices import AddressSpace, Holdings, choose, choose_gateways
 from .compilation import Compilation
 from .compile import Physical, SiteFacts, compile_network
 from .generated_names import new_names, repairs
@@ -46,8 +46,8 @@ from .listener_advice import listener_warnings
 from .model import DesiredNetwork
 from .neighbors import routed_twice, shared_segments
 from .others import Others
-from .peer_snat import new_public_addresses, public_addresses
-from .peering import Peering, changed_sets_of_peers, read_peering
+from .peer_snat import public_addresses
+from .peering import Peering, changed_sets_of_peers, new_public_addresses, read_peering
 from .raw import SourcedDocument
 from .results import network_results
 from .rule_advice import rule_warnings
@@ -63,6 +63,7 @@ class Guards(NamedTuple):
     :param limit: `prune_limit`.
     :param elsewhere: `managed_elsewhere`.
     :param is_absent: `state` is `absent`.
+    :param reserved: the addresses that other networks of the same run pin.
     """
 
     limit: Optional[str] = None
@@ -70,17 +71,20 @@ class Guards(NamedTuple):
     only_own: bool = False
     is_absent: bool = False
     expected_peers: Collection[str] = ()
+    reserved: Mapping[AddressSpace, set[int]] = {}
 
 
 class Applied(NamedTuple):
     """A network after the task, with the results for its user.
 
+    :param peer_warnings: the `warnings` that a change of a peer can make obsolete.
     :param losses: the warning about what it has lost; empty if there is nothing.
     """
 
     outcome: TopologyOutcome
     results: dict[str, Any]
     warnings: list[str]
+    peer_warnings: list[str]
     losses: str
 
 
@@ -111,7 +115,7 @@ def apply_network(
     if outcome.changes:
         warnings += attempt.warnings_about_changes({change.entity.table for change in outcome.changes})
     losses = attempt.losses() if outcome.changes else ""
-    return Applied(outcome, attempt.results, warnings, losses)
+    return Applied(outcome, attempt.results, warnings, attempt.peer_warnings, losses)
 
 
 def _groups_of_peers(network: DesiredNetwork) -> set[tuple[str, str]]:
@@ -136,6 +140,7 @@ class _Attempt:
     nodes: list[Node] = field(default_factory=list)
     results: dict[str, Any] = field(default_factory=dict)
     warnings: list[str] = field(default_factory=list)
+    peer_warnings: list[str] = field(default_factory=list)
     compiled: Compilation = field(init=False)
 
     def source(self) -> DocumentSource:
@@ -149,7 +154,7 @@ class _Attempt:
         others = Others(client, network, stored)
         physical = others.physical(network.uplink.segment) if network.uplink and network.uplink.segment else None
         is_same_uplink = physical is None or holdings.switch in (None, physical.switch)
-        choices = choose(network, holdings, others.taken, is_same_uplink, others.used_in_network)
+        choices = choose(network, holdings, others.taken, is_same_uplink, others.used_in_network, self.guards.reserved)
         peering = read_peering(client, network, stored)
         site = self._site_facts(physical, holdings, others, peering)
 
@@ -163,6 +168,7 @@ class _Attempt:
         self.nodes += nodes({"address_sets": sets_of_peers}, problems)
 
         self.compiled = Compilation(stored, holdings, network, choices, site, rows)
+        self.peer_warnings = list(self._peer_warnings())
         self.warnings = list(self._warnings(others))
         self.warnings += match_warnings(client, self.nodes, matches, _groups_of_peers(network))
         has_userspace = any(chassis.is_userspace for chassis in self.chassis or ())
@@ -189,16 +195,24 @@ class _Attempt:
         yield from dns_name_warnings(network)
         yield from large_reply_warnings(network, choices, site)
         yield from rule_warnings(network, choices)
-        yield from listener_warnings(network, choices, site.links)
+        yield from self.peer_warnings
         if network.peers:
-            from .peer_advice import peer_warnings
-            from .peer_reach import PeerReach
+            from .peer_advice import confusion_warnings
 
-            yield from peer_warnings(network, site.links, site.release, self.guards.expected_peers)
-            yield from PeerReach(self.compiled).mistakes()
+            yield from confusion_warnings(network, site.links, site.release)
         yield from open_route_warnings(network, stored.route_prefixes)
         yield from shared_segments(network, stored, others)
         yield from routed_twice(self.client, network, site.physical, stored)
+
+    def _peer_warnings(self) -> Iterator[str]:
+        links = self.compiled.site.links
+        yield from listener_warnings(self.network, self.compiled.choices, links)
+        if self.network.peers:
+            from .peer_advice import peer_warnings
+            from .peer_reach import PeerReach
+
+            yield from peer_warnings(self.network, links, self.guards.expected_peers)
+            yield from PeerReach(self.compiled).mistakes()
 
     def warnings_about_changes(self, tables: set[str]) -> Iterator[str]:
         """Return the warnings that a task only gives if it changes rows in certain tables."""

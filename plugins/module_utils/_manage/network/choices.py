@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, partial
 from typing import Any, NamedTuple, Optional, Union
@@ -82,12 +82,14 @@ def choose(
     read_taken: Callable[[AddressSpace], Mapping[int, str]],
     is_same_uplink: bool = True,
     read_avoided: Callable[[], set[int]] = set,
+    reserved: Optional[Mapping[AddressSpace, set[int]]] = None,
 ) -> Choices:
     """Return the addresses of a network.
 
     :param read_taken: returns the addresses of others, each with its holder.
     :param is_same_uplink: the uplink is in the physical network in which it was.
     :param read_avoided: returns the addresses that only a pin may take.
+    :param reserved: more such addresses, by physical network.
     """
     held = {key: Held("", *parse_numbers(" ".join(words))) for key, words in network.saved.items()}
     held.update(_renamed(network, holdings))
@@ -97,10 +99,18 @@ def choose(
     addresses: dict[Key, list[str]] = {}
     for space, needs in _needs_by_space(network, held, is_same_uplink).items():
         in_database = existing.get(space, set()) | existing.get(None, set())
-        pool = AddressPool(network.name, partial(read_taken, space), in_database, read_avoided, avoided)
+        for_pins = avoided.union((reserved or {}).get(space, ()))
+        pool = AddressPool(network.name, partial(read_taken, space), in_database, read_avoided, for_pins)
         for key, given in zip(needs, pool.give(list(needs.values()))):
             addresses[key] = list(map(text_of, given))
     return Choices(addresses, _macs(network, held))
+
+
+def pinned_addresses(network: DesiredNetwork) -> Iterator[tuple[Segment, Iterable[int]]]:
+    """Return the addresses that a network pins in physical networks."""
+    for _key, need in _needs(network):
+        if need.link.segment:
+            yield need.link.segment, need.pinned
 
 
 def _needs_by_space(

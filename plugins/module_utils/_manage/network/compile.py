@@ -346,6 +346,7 @@ def _snat(
     for the public addresses of peers: see `peer_snat`.
     """
     version = version_of_text(router_address)
+    sides = [link.other_side for link in site.links.values()]
     address_sets = {}
     for subnet in network.subnets.values():
         if subnet.outside.get(version, "none") == "none":
@@ -356,7 +357,7 @@ def _snat(
             yield rows.of(subnet.key, rule)
         elif network.peers:
             name = network.names.translated_destinations(cidr)
-            address_sets[name] = sorted({*floating, *addresses_of_peers(cidr, site.links.values())})
+            address_sets[name] = sorted({*floating, *addresses_of_peers(cidr, sides)})
             yield rows.of(subnet.key, {**rule, "allowed_ext_ips": name})
         elif floating:
             name = network.names.floating_ips(version)

@@ -15,11 +15,12 @@ from itertools import product
 from ..security_groups.security_groups import traffic_of
 from .choices import Choices
 from .excepted_listeners import leaking_ports
-from .listeners import Listener, Senders, own_listeners, peer_listeners, senders_of
+from .listeners import EgressRule, Listener, Senders, own_listeners, peer_listeners, senders_of
 from .model import Balancer, DesiredNetwork, Rule
 from .peer_rows import PeerLink
 from .phrases import ports_text
 from .rule_addresses import RuleAddresses
+from .values import PROTOCOLS
 
 
 def listener_warnings(network: DesiredNetwork, choices: Choices, links: Mapping[str, PeerLink]) -> list[str]:
@@ -39,7 +40,8 @@ def listener_warnings(network: DesiredNetwork, choices: Choices, links: Mapping[
             warnings += _stays_open(senders, listener)
     for rule, balancer in product(network.all_rules(), network.balancers):
         warnings += _is_never_the_source(rule, balancer, choices)
-        warnings += _allows_the_outer_port(network, rule, balancer)
+    for balancer in network.balancers:
+        warnings += _closed_backends(network, balancer)
     return list(dict.fromkeys(warnings))
 
 
@@ -68,12 +70,19 @@ def _stays_closed(network: DesiredNetwork, senders: Senders, listener: Listener)
                 f"{place}: stateless connections cannot use {listener.key}, because OVN only translates tracked ones; "
                 f"remove stateful: false from the rules for these packets in both directions, {otherwise}"
             )
-        elif ports := egress.ports_by_address(listener) - settled:
+        elif ports := _apparently_allowed(egress, listener) - settled:
             working = _rule(listener, {listener.ports[port] for port in ports}, _backends(network, listener))
             yield (
                 f"{place}: does not allow {listener.key} at {listener.address}, because allow rules see its backends "
                 f"and their port; add {working}, {otherwise}"
             )
+
+
+def _apparently_allowed(egress: EgressRule, listener: Listener) -> set[int]:
+    """Return the listener's own ports that a rule names, at its address or at all its backends."""
+    if listener.backends - egress.named:
+        return egress.ports_by_address(listener)
+    return {port for port in listener.ports if egress.traffic.covers(listener.protocol, port)}
 
 
 def _open_ports(senders: Senders, listener: Listener) -> set[int]:
@@ -127,23 +136,18 @@ def _is_never_the_source(rule: Rule, balancer: Balancer, choices: Choices) -> It
         )
 
 
-def _allows_the_outer_port(network: DesiredNetwork, rule: Rule, balancer: Balancer) -> Iterator[str]:
-    """Warn if an ingress rule of the backends has the listener's port instead of theirs."""
-    backend = next((backend for backend in balancer.backends if rule.group in backend.groups), None)
-    if backend is None:
-        return
-
-    rules = [other for other in network.all_rules() if other.group in backend.groups]
-    for outer, inner in balancer.ports.items():
-        if outer == inner or not _admits(rule, balancer.protocol, outer):
+def _closed_backends(network: DesiredNetwork, balancer: Balancer) -> Iterator[str]:
+    """Warn if the rules of a backend name a listener's port, but the outer one or in another protocol."""
+    ports = sorted(set(balancer.ports.values()))
+    resembling = list(product(PROTOCOLS, {*balancer.ports, *ports}))
+    for groups in dict.fromkeys(tuple(backend.groups) for backend in balancer.backends):
+        rules = [rule for rule in network.all_rules() if rule.group in groups and not rule.is_refusal]
+        allowed = {rule.key: traffic_of(rule.options, rule.group) for rule in rules if rule.is_ingress}
+        if any(traffic.covers(balancer.protocol, port) for traffic, port in product(allowed.values(), ports)):
             continue
-        if not any(_admits(other, balancer.protocol, inner) for other in rules):
-            yield f"{rule.key}.ports: does not allow {balancer.key}, which translates port {outer}; allow port {inner}"
-            return
-
-
-def _admits(rule: Rule, protocol: str, port: int) -> bool:
-    return rule.is_ingress and not rule.is_refusal and traffic_of(rule.options, rule.group).covers(protocol, port)
+        for key, traffic in allowed.items():
+            if any(traffic.covers(*service) for service in resembling):
+                yield f"{key}: does not allow {balancer.key}, which connects to {balancer.protocol} {ports_text(ports)}"
 
 
 def _backends(network: DesiredNetwork, listener: Listener) -> str:

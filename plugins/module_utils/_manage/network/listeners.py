@@ -18,7 +18,7 @@ from ..security_groups.text import one_of
 from .acls import among
 from .choices import Choices
 from .model import Balancer, DesiredNetwork, Peer, Rule, Subnet, Workload
-from .peer_rows import PeerSide
+from .peer_sides import PeerSide
 from .rule_addresses import RuleAddresses
 
 

@@ -16,13 +16,12 @@ from ..._ovn.tables.releases import Version
 from . import values
 from .destinations import behind_peer
 from .model import DesiredNetwork, Peer
-from .peer_rows import PeerLink, PeerSide, offered_balancers
+from .peer_rows import PeerLink, offered_balancers
+from .peer_sides import PeerSide
 from .peer_snat import public_addresses
 
 
-def peer_warnings(
-    network: DesiredNetwork, links: Mapping[str, PeerLink], release: Version, expected: Collection[str]
-) -> Iterator[str]:
+def peer_warnings(network: DesiredNetwork, links: Mapping[str, PeerLink], expected: Collection[str]) -> Iterator[str]:
     """Warn about each link that carries less than its options say.
 
     :param expected: the peers that are about to consent.
@@ -31,16 +30,21 @@ def peer_warnings(
         side = links[name].other_side
         if side is None and name in expected:
             continue
+        yield from _lost_dns_servers(network, peer, side.carried_cidrs if side else [])
         if side is None:
             yield _waiting(network, peer)
         else:
             yield from _addresses_that_do_not_fit(network, peer, side)
-            yield from _lost_dns_servers(network, peer, side)
             yield from _missing_balancers(network, peer, side)
             yield from _missing_groups(network, peer, side)
             yield from _missing_snat(network, peer, side)
-            if CONFUSES_SWITCHES_OF_BALANCERS.affects(release):
-                yield from _confused_balancers(network, peer, side, links[name].used_balancers)
+
+
+def confusion_warnings(network: DesiredNetwork, links: Mapping[str, PeerLink], release: Version) -> Iterator[str]:
+    """Warn about changes that trigger a load balancer bug in some OVN releases."""
+    for name, link in links.items():
+        if link.other_side and CONFUSES_SWITCHES_OF_BALANCERS.affects(release):
+            yield from _confused_balancers(network, network.peers[name], link.other_side, link.used_balancers)
 
 
 def _waiting(network: DesiredNetwork, peer: Peer) -> str:
@@ -74,13 +78,13 @@ def _addresses_that_do_not_fit(network: DesiredNetwork, peer: Peer, side: PeerSi
         )
 
 
-def _lost_dns_servers(network: DesiredNetwork, peer: Peer, side: PeerSide) -> Iterator[str]:
+def _lost_dns_servers(network: DesiredNetwork, peer: Peer, carried: list[str]) -> Iterator[str]:
     """Warn if a wide `cidr` leads the queries for a DNS server into a link that does not carry them."""
     servers: list[str] = []
     for subnet in network.subnets.values():
         if subnet.at_router:
             servers += map(text_of, subnet.dns)
-    not_carried = behind_peer(network, peer) - AddressRanges.of_texts(side.carried_cidrs)
+    not_carried = behind_peer(network, peer) - AddressRanges.of_texts(carried)
     if lost := (AddressRanges.of_texts(servers) & not_carried).texts():
         yield (
             f"{peer.key}.cidr: has the DNS server {few(lost)}, so its queries go to {peer.name}, which does not list "

@@ -22,8 +22,9 @@ from .choices import Choices
 from .compilation import Compilation
 from .destinations import inside_subnets
 from .model import DesiredNetwork, Peer
-from .peer_rows import PeerSide
-from .peer_snat import new_public_addresses, public_addresses
+from .peer_sides import PeerSide
+from .peer_snat import public_addresses
+from .peering import new_public_addresses
 
 
 class _End(NamedTuple):

@@ -16,45 +16,14 @@ from typing import NamedTuple, Optional
 from ..._base.addresses import SubnetRange, link_local, text_of, version_of
 from ..._ovn import marks
 from ..._ovn.network.names import RowNames
-from ..._ovn.network.peer_consents import PeerConsent
-from ..._ovn.network.stored import StoredNetwork
 from ..security_groups.text import Row
 from .choices import Choices, mac_of
 from .dns import records_for_peer
 from .model import Balancer, DesiredNetwork, Peer, Subnet
+from .peer_sides import PeerSide
 from .raw import SourcedDocument
 
 LINK_SIZE = 4  # addresses
-
-
-class PeerSide(NamedTuple):
-    """A peer that has consented to the link. Its `network` was read without the workloads."""
-
-    network: StoredNetwork
-    consent: PeerConsent
-
-    @property
-    def subnets(self) -> list[str]:
-        """The names of its subnets that the link carries."""
-        return sorted(self.network.subnets.keys() & self.consent.subnets)
-
-    @property
-    def switches(self) -> list[str]:
-        """The switches of these subnets."""
-        return [self.network.names.switch(name) for name in self.subnets]
-
-    @property
-    def carried_cidrs(self) -> list[str]:
-        """The addresses of these subnets."""
-        cidrs: list[str] = []
-        for name in self.subnets:
-            cidrs += self.network.subnets[name].cidr
-        return cidrs
-
-    @property
-    def offered(self) -> list[str]:
-        """Its load balancers that this network may use."""
-        return [name for name in self.consent.offered if name in self.network.balancers]
 
 
 class PeerLink(NamedTuple):

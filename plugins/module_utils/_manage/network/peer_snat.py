@@ -11,16 +11,13 @@ this set, so it does not matter which of them changes last.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from typing import Optional
 
 from ..._base.address_ranges import AddressRanges
 from ..._base.addresses import ips_of, version_of_text
-from ..._ovn.network.stored import StoredNetwork, listeners_of
-from ..._ovn.values import listed
+from ..._ovn.network.stored import StoredNetwork
 from ..security_groups.text import Row
-from .choices import UPLINK, Choices
-from .model import DesiredNetwork
-from .peer_rows import PeerLink
-from .raw import SourcedDocument
+from .peer_sides import PeerSide
 
 
 def public_addresses(stored: StoredNetwork) -> set[str]:
@@ -32,37 +29,19 @@ def public_addresses(stored: StoredNetwork) -> set[str]:
         if not subnet.physical:
             inside += subnet.cidr
     listeners = [listener.address for listener in stored.listeners]
-    return _outside_of(inside, [*stored.uplink.address, *stored.floating_ips, *listeners])
+    return outside_of(inside, [*stored.uplink.address, *stored.floating_ips, *listeners])
 
 
-def new_public_addresses(network: DesiredNetwork, choices: Choices, rows: SourcedDocument) -> set[str]:
-    """Return what `public_addresses` will return after the task. The rows must be valid."""
-    if network.uplink is None:
-        return set()
-    addresses = list(choices.addresses[UPLINK])
-    for router in rows.document["logical_routers"]:
-        rules = [rule for rule in listed(router.get("nat")) if rule.get("type") == "dnat_and_snat"]
-        addresses += [str(rule.get("external_ip")) for rule in rules]
-    for balancer in listed(rows.document.get("load_balancers")):
-        addresses += [listener.address for listener in listeners_of(balancer)]
-    inside = []
-    for subnet in network.subnets.values():
-        if not subnet.segment:
-            inside += [cidr.text for cidr in subnet.cidrs.values()]
-    return _outside_of(inside, addresses)
-
-
-def _outside_of(cidrs: list[str], addresses: list[str]) -> set[str]:
+def outside_of(cidrs: list[str], addresses: list[str]) -> set[str]:
     inside = AddressRanges.of_texts(cidrs)
     return {address for address in ips_of(addresses) if not inside.has(address)}
 
 
-def addresses_of_peers(cidr: str, links: Iterable[PeerLink]) -> set[str]:
+def addresses_of_peers(cidr: str, sides: Iterable[Optional[PeerSide]]) -> set[str]:
     """Return the peers' public addresses that one of this network's routed subnets only reaches with SNAT."""
     addresses: set[str] = set()
-    for link in links:
-        if side := link.other_side:
-            addresses |= _needing_snat(cidr, side.consent.cidrs, public_addresses(side.network))
+    for side in filter(None, sides):
+        addresses |= _needing_snat(cidr, side.consent.cidrs, public_addresses(side.network))
     return addresses
 
 

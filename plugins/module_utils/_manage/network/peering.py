@@ -12,21 +12,24 @@ from ..._base.addresses import number_of, text_of
 from ..._base.errors import Conflict
 from ..._base.ovsdb.client import Client, Select, guard
 from ..._ovn.network.names import RowNames
-from ..._ovn.network.read import ports_towards, read_stored_network
+from ..._ovn.network.read import read_stored_network
 from ..._ovn.network.row_marks import peer_name
-from ..._ovn.network.rows import ROUTER_PORTS, SWITCHES, marked_by
-from ..._ovn.network.stored import StoredNetwork
+from ..._ovn.network.rows import ROUTER_PORTS
+from ..._ovn.network.stored import StoredNetwork, listeners_of
 from ..._ovn.southbound.read import Row, native_of
 from ..._ovn.tables.columns import OWNER_KEY
+from ..._ovn.values import listed
 from ..rows.operations import Operation
 from ..topology.claims import Claim, Claims
+from .choices import UPLINK, Choices
 from .model import DesiredNetwork, Peer
-from .peer_rows import LINK_SIZE, PeerLink, PeerSide
-from .peer_snat import sets_of_peer
+from .peer_rows import LINK_SIZE, PeerLink
+from .peer_sides import PeerSide, joint_references, peer_selects
+from .peer_snat import outside_of, sets_of_peer
 from .pool import digest
+from .raw import SourcedDocument
 
 _PORT = Select(ROUTER_PORTS, (), ("name", "networks", "external_ids"))
-_PUBLIC_ADDRESSES = {"Address_Set": ("name", "addresses"), "NAT": ("external_ip",), "Load_Balancer": ("vips",)}
 # Links have addresses from 169.254.1.0 to 169.254.168.255, which is below that of metadata services.
 _FIRST_LINK = 0xA9FE0100
 _LINKS = 168 * 256 // LINK_SIZE
@@ -53,11 +56,8 @@ def read_peering(client: Client, network: DesiredNetwork, stored: StoredNetwork)
     names = sorted({*network.peers, *stored.peers})
     if not names:
         return Peering({}, [], frozenset(), frozenset(), [])
-    towards_network = ports_towards(network.name)
     with_peer = _PORT._replace(where=(("peer", "!=", ["set", []]),))
-    guarded = [towards_network]
-    for name in names:
-        guarded += [Select(table, marked_by(name), columns) for table, columns in _PUBLIC_ADDRESSES.items()]
+    guarded = peer_selects(network.name, names)
     linked, *results = client.select(with_peer, *guarded)
     guards = list(map(guard, guarded, results))
     ports = {port["name"]: port for port in native_of(client.schema, with_peer, linked)}
@@ -68,7 +68,7 @@ def read_peering(client: Client, network: DesiredNetwork, stored: StoredNetwork)
     switches: set[str] = set()
     others = [read_stored_network(client, name, with_workloads=False) for name in names]
     for name, other in zip(names, others):
-        joint = {*_references(stored, other), *_references(other, stored)}
+        joint = joint_references(stored, other)
         references |= joint
         if name not in network.peers:
             continue
@@ -89,14 +89,6 @@ def changed_sets_of_peers(network: DesiredNetwork, peering: Peering, old: set[st
             link_cidrs = [cidr.text for cidr in network.peers[other.name].cidrs]
         rows += sets_of_peer(other, link_cidrs, old, new)
     return rows
-
-
-def _references(holder: StoredNetwork, target: StoredNetwork) -> Iterator[Claim]:
-    """Return the references from the switches of one network to the rows of another."""
-    for switch in holder.rows.own(SWITCHES):
-        for column in ("load_balancer", "dns_records"):
-            for row in filter(None, map(target.rows.by_uuid.get, switch.values[column])):
-                yield Claim(SWITCHES, switch.name, column, row.name)
 
 
 def _link_addresses(network: DesiredNetwork, ports: Mapping[str, Row]) -> dict[str, int]:
@@ -156,3 +148,20 @@ def _refuse_second_use(peer: Peer, address: int, addresses: Mapping[str, int]) -
                 option=peer.key,
                 remedy="remove this peering from both networks, and add it again",
             )
+
+
+def new_public_addresses(network: DesiredNetwork, choices: Choices, rows: SourcedDocument) -> set[str]:
+    """Return what `public_addresses` will return after the task. The rows must be valid."""
+    if network.uplink is None:
+        return set()
+    addresses = list(choices.addresses[UPLINK])
+    for router in rows.document["logical_routers"]:
+        rules = [rule for rule in listed(router.get("nat")) if rule.get("type") == "dnat_and_snat"]
+        addresses += [str(rule.get("external_ip")) for rule in rules]
+    for balancer in listed(rows.document.get("load_balancers")):
+        addresses += [listener.address for listener in listeners_of(balancer)]
+    inside = []
+    for subnet in network.subnets.values():
+        if not subnet.segment:
+            inside += [cidr.text for cidr in subnet.cidrs.values()]
+    return outside_of(inside, addresses)

@@ -9,11 +9,10 @@ import re
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
-from ..._base.errors import few
 from ..._ovn.network.records import PortForward
 from ..._ovn.network.rule_text import range_text
 
-MANY = 10  # longer lists of names are shortened, and more changes of the same kind share a line
+MANY = 10  # longer lists of names use ranges, and more changes of the same kind share a line
 _NUMBERED = re.compile(r"(.*?)([0-9]{1,18})", re.DOTALL)
 
 
@@ -43,7 +42,15 @@ def names_text(names: Iterable[str]) -> str:
                 parts.append(by_number[first])
             else:
                 parts.append(f"{stem}[{by_number[first].removeprefix(stem)}:{by_number[last].removeprefix(stem)}]")
-    return few(parts, MANY)
+    return ", ".join(parts)
+
+
+def difference_text(old: Iterable[str], new: Iterable[str]) -> str:
+    """Return the entries that a list gains and loses."""
+    before = set(old)
+    after = set(new)
+    differences = {"with": after - before, "without": before - after}
+    return ", ".join(f"{word} {names_text(names)}" for word, names in differences.items() if names)
 
 
 def _padded_width(stem: str, number: int, name: str) -> int:

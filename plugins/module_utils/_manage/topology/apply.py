@@ -34,6 +34,7 @@ class TopologyOutcome:
 
     plans: list[TreePlan]
     warnings: list[str] = field(default_factory=list)  # rows without the intended effect
+    written: dict[str, set[str]] = field(default_factory=dict)  # the uuids of created and changed rows, by table
 
     @property
     def changes(self) -> list[RowChange]:
@@ -103,12 +104,12 @@ def apply_source(
     effects = dict.fromkeys(chain.from_iterable(plan.effects for plan in plans))
     current = transactions[-1].last.current
     warnings = [*effects, *current.warnings, *record.warnings]
+    written = _written_rows(transactions)
     if newest.changed and wait != "none":
         from ..effects.ineffective import wait_for_effect
 
-        written = _written_rows(transactions)
         warnings = wait_for_effect(client, newest, wait, southbound, written, warnings, current.reported_next_hops)
-    return TopologyOutcome(plans, warnings)
+    return TopologyOutcome(plans, warnings, written)
 
 
 @dataclass

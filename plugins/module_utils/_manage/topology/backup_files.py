@@ -46,6 +46,13 @@ class Backups:
         with self._explained():
             self._refuse_shared()
 
+    def check_writable(self) -> None:
+        """Fail if a backup cannot be written, without creating anything."""
+        self.check()
+        nearest = next(path for path in (self.directory, *self.directory.parents) if path.exists())
+        if not nearest.is_dir() or not os.access(nearest, os.W_OK | os.X_OK):
+            raise BackupFailed(f"cannot write to {nearest}", option="backup_dir", remedy="choose another directory")
+
     def find(self, change: str) -> Optional[Path]:
         """Return the file with the rows before a change, if this host has it. Its name need not have a site."""
         return next(self.directory.glob(f"{change}*.json"), None)

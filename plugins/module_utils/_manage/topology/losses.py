@@ -13,7 +13,7 @@ from ..._base.errors import InvalidValue, few
 from ..._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ..._ovn.match.acl_terms import STOPS
 from ..._ovn.network.generated import router_filter_of
-from ..._ovn.network.names import RowNames, internal_group_of
+from ..._ovn.network.names import InternalGroup, RowNames, internal_group_of
 from ..._ovn.network.row_marks import subnet_marks
 from ..._ovn.network.rule_marks import marked_rule
 from ..._ovn.network.rule_text import rule_title
@@ -23,6 +23,7 @@ from .pruned_row import PrunedRow
 Conditions = tuple[tuple[str, str, Any], ...]
 LISTED = 10  # maximum number of rows in a message
 # The rules whose removal lets traffic pass: their table, their actions, and their name in a warning.
+_FILTER = "a generated filter"
 _PROTECTIONS = (
     ("ACL", ("drop", "reject"), "ACLs that drop or reject"),
     ("Logical_Router_Policy", ("drop",), "router policies that drop"),
@@ -97,13 +98,13 @@ def lost_protections(
     """Return warnings that name the removed rules that drop.
 
     A rule that goes with its parent, and is created again in another one, is not lost: this is how a switch gets a new
-    name. Neither is a network's rule or filter that only gets other addresses.
+    name. Neither is a network's rule that only gets other addresses, or a filter that goes with its peer or uplink.
 
-    :param network: the owner, if the `network` module has created its rows.
+    :param network: the owner, if the plan restores the backup of a network.
     """
     titles = {change.uuid: _generated_title(change, network) for change in changes if change.after is None}
     new_titles = {_generated_title(change, network) for change in changes if change.before is None}
-    rewritten = {uuid for uuid, title in titles.items() if title and title in new_titles}
+    rewritten = {uuid for uuid, title in titles.items() if title and title in (*new_titles, _FILTER)}
     for table, actions, rules in _PROTECTIONS:
         uuids = []
         for action in actions:
@@ -129,9 +130,10 @@ def _generated_title(change: RowChange, network: Optional[str]) -> Optional[str]
         return None
     if change.entity.table == "ACL":
         group = internal_group_of(network, change.where[1])
-        return group.title(network) if group else None
-    router_filter = router_filter_of(RowNames(network), row)
-    return router_filter.title(network) if router_filter else None
+        if group is InternalGroup.DEFAULT_DENY:
+            return group.title(network)
+        return _FILTER if group else None
+    return _FILTER if router_filter_of(RowNames(network), row) else None
 
 
 def _removed_with_their_root(changes: list[RowChange]) -> set[str]:

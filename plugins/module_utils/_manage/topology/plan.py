@@ -75,7 +75,7 @@ class TreePlan:
     @property
     def empties_owner(self) -> bool:
         """Whether the owner has no rows afterwards."""
-        return self.ownership.prune and not self.document
+        return self.ownership.prune and all(map(self.ownership.is_open_set, self.document))
 
 
 class TreePlanner:

@@ -239,9 +239,10 @@ class _Planning:
                 f"{ownership.wording.removes_ports} that are up, so their traffic stops: "
                 f"{few(self._plan.stopped_ports)}"
             )
-        if not ownership.derived:
-            network = ownership.owner if is_network else None
-            self._current.warnings += lost_protections(client, self._removed, self._plan.changes, network)
+        if ownership.derived or (is_network and self._plan.empties_owner):
+            return
+        network = ownership.owner if is_network and ownership.restored else None
+        self._current.warnings += lost_protections(client, self._removed, self._plan.changes, network)
 
     def _rewritten_columns(self) -> set[tuple[str, str]]:
         """Return the uuid and name of each column that the plan changes in an existing row."""

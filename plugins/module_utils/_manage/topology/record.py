@@ -26,7 +26,7 @@ from .footprint import later_changes
 from .journal import Entry, Journal, SiteId, time_of
 from .plan import TreePlan
 
-_LONGEST = {"user": 200, "comment": 1000, "repository": 200}
+LONGEST = {"user": 200, "comment": 1000, "repository": 200}
 
 
 def _new_id() -> str:
@@ -43,6 +43,7 @@ class Record:
     :param requires_backup: back up every change, and fail if that is impossible.
     :param repository: where the owner's document is kept; empty to forget it, and `None` to leave it as it is.
     :param undone: the id of the change that this one rolls back. It must still be the owner's last one.
+    :param run: identifies the changes of several owners that are written together.
     :param summarize: returns the lines that tell a plan in the user's words.
     :param digest: that of the change, once it is planned.
     :param summary: its lines, likewise.
@@ -58,6 +59,7 @@ class Record:
     requires_backup: bool = False
     repository: Optional[str] = None
     undone: Optional[str] = None
+    run: Optional[str] = None
     summarize: Optional[Callable[[Client, TreePlan], list[str]]] = None
     id: str = field(default_factory=_new_id)
     digest: str = ""
@@ -75,7 +77,7 @@ class Record:
                 option="digest",
                 remedy="use the result digest of a run in check mode, or omit it",
             )
-        for option, most in _LONGEST.items():
+        for option, most in LONGEST.items():
             text = getattr(self, option) or ""
             check_text(text)
             if len(text) > most:
@@ -119,6 +121,8 @@ class Record:
             "backup_file": self.backup_file,
             "emptied": plan.empties_owner,
         }
+        if self.run:
+            self._entry["run"] = self.run
         if plan.stopped_ports and owner != CLUSTER_OWNER:  # no other owner takes the names of its ports
             self._entry["stopped_ports"] = plan.stopped_ports
 

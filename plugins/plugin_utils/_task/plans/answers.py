@@ -12,6 +12,8 @@ from typing import Any
 from ansible import constants, context
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal, playbook
 
+MOST_DETAILS = 10  # lines between the verdict and the next step, so that both are on the last screen
+
 
 def playbook_command(name: str, *arguments: str) -> str:
     """Return the command that runs a playbook of the collection with the inventory of this run."""
@@ -51,3 +53,11 @@ def stopped_lines(results: Mapping[str, Mapping[str, Any]]) -> list[str]:
     for reason, hosts in hosts_by_reason.items():
         lines += ["Stopped." if hosts == ["localhost"] else f"Stopped on {', '.join(hosts)}.", *reason]
     return lines
+
+
+def arranged(verdict: str, details: Sequence[str], ending: Sequence[str]) -> list[str]:
+    """Return the lines of an answer. Many details come before the verdict."""
+    lines = "\n".join(details).splitlines()
+    if len(lines) > MOST_DETAILS:
+        return [*lines, "", verdict, *ending]
+    return [verdict, *lines, *ending]

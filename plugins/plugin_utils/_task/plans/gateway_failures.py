@@ -8,8 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from .answers import failure_lines, playbook_command
-from .documents import arranged
+from .answers import arranged, failure_lines, playbook_command
 
 
 def failure_test_answer(result: Mapping[str, Any]) -> dict[str, Any]:

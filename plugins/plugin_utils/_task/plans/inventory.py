@@ -9,6 +9,7 @@ from __future__ import annotations
 import difflib
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +18,17 @@ _ALIKE = 0.85  # of 1, as difflib compares
 _GROUP = re.compile(r"groups\['(ovn_\w+)'\]")
 _VARIABLE = re.compile(r"(?<![\w.])ovn_\w+")  # without the names of roles, which follow that of the collection
 _NEEDED = ("ovn_central", "ovn_chassis")
+
+
+@cache
+def _code() -> str:
+    files = [*(_COLLECTION / "playbooks").rglob("*.yml"), *(_COLLECTION / "roles").rglob("*.yml")]
+    return "\n".join(path.read_text() for path in files)
+
+
+def known_variables() -> set[str]:
+    """Return the variables that the collection's roles and playbooks read."""
+    return set(_VARIABLE.findall(re.sub(r"tags: .*", "", _code())))
 
 
 def _nearest(name: str, known: Iterable[str]) -> str:
@@ -29,10 +41,8 @@ def inventory_names(groups: Mapping[str, Sequence[str]], variables: Iterable[str
 
     A group whose name contains that of a known one, for instance with the number of a rack, belongs to the user.
     """
-    files = [*(_COLLECTION / "playbooks").rglob("*.yml"), *(_COLLECTION / "roles").rglob("*.yml")]
-    code = "\n".join(path.read_text() for path in files)
-    known_groups = set(_GROUP.findall(code))
-    known = set(_VARIABLE.findall(re.sub(r"tags: .*", "", code)))
+    known_groups = set(_GROUP.findall(_code()))
+    known = known_variables()
     endings = [name.removeprefix("ovn_") for name in known - known_groups]  # the common prefix makes no names similar
     refusals: list[str] = []
     warnings: list[str] = []

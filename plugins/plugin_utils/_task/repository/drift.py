@@ -1,47 +1,77 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The steps and the answer of the playbook drift."""
+"""The steps and the answer of the drift playbook."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.documents import (
-    arranged,
-    document_drift,
-    document_repository,
-    has_changes,
-)
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.marks import CLUSTER_OWNER
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import arranged, playbook_command
 
-from .report import FAILED
-from .site import DocumentSite, RunAnswer, StepFailed, succeeded
+from . import report
+from .settings import names_in
+from .site import DocumentSite, Result, RunAnswer, StepFailed
 
 _UNKNOWN = "It is unknown whether the Northbound matches the documents."
 
 
-def find_drift(site: DocumentSite, repository: str, trusted: Any, managed_elsewhere: Any) -> RunAnswer:
+def find_drift(site: DocumentSite, repository: str, trusted: Any) -> RunAnswer:
     """Compare the Northbound with the documents. The other arguments are variables of the playbook."""
-    known = site.call("topology_owner_info", owners=site.owners, managed_elsewhere=managed_elsewhere or None)
     try:
-        succeeded(known)
+        planned = site.plan("compare", diff=True, repository=repository)
     except StepFailed as e:
-        return RunAnswer([_UNKNOWN, *e.lines], FAILED)
+        return RunAnswer([_UNKNOWN, *e.lines], report.FAILED)
 
-    planned = [site.compare(owner, diff=True, prune_limit="100%") for owner in site.owners]
-    owners = document_repository(site.run, known["repositories"], repository)
-    differences = document_drift(planned, known["foreign_rules"], trusted, owners["abandoned"])["refusals"]
-    if not differences:
-        return RunAnswer([f"The Northbound matches the documents of {few(site.owners)}.", *owners["notes"]])
+    errors = [f"{error['owner']}: the comparison failed: {error['message']}" for error in planned["errors"]]
+    differences = [*difference_lines(planned, trusted), *report.abandoned_lines(site.run, planned)]
+    ending = report.skipped_lines(site.run, planned)
+    if not errors and not differences:
+        return RunAnswer([f"The Northbound matches the documents of {few(site.owners)}.", *ending])
 
-    compared = [result for result in planned if not result.get("failed")]
-    changed = any(map(has_changes, compared))
-    ending = list(owners["notes"])
+    changed = bool(report.changing(planned))
     if changed:
         ending.append("If the site is right, for instance after undo, correct the documents.")
         ending.append(f"If the documents are right, run: {playbook_command('apply')}")
-    has_only_errors = len(differences) == len(planned) - len(compared)
-    verdict = _UNKNOWN if has_only_errors else "The Northbound does not match the documents."
-    return RunAnswer(arranged(verdict, differences, ending), FAILED, changed)
+    verdict = "The Northbound does not match the documents." if differences else _UNKNOWN
+    return RunAnswer(arranged(verdict, [*errors, *differences], ending), report.FAILED, changed)
+
+
+def difference_lines(planned: Result, trusted: Any) -> Iterator[str]:
+    """Name the owners whose rows differ from their documents, and the rows of others that affect them.
+
+    :param trusted: the owners and port groups whose rules may apply to the ports of others. The user has connected a
+        Kubernetes cluster on purpose.
+    """
+    ignored = {*names_in(trusted), CLUSTER_OWNER}
+    untrusted = [rule for rule in planned["foreign_rules"] if not _is_trusted(rule, ignored)]
+    for plan in planned["plans"]:
+        owner = plan["owner"]
+        if plan["changed"]:
+            yield from (
+                f"{owner}: northbound.ovn.apply would make this change: {line}" for line in report.summary(plan)
+            )
+        if plan["unowned"]:
+            yield (
+                f"{owner}: its rows contain rows without an owner; remove them, or adopt them into a document: "
+                f"{few(plan['unowned'])}"
+            )
+
+        rules = [_rule_text(rule) for rule in untrusted if rule["owner"] == owner]
+        if rules := [text for text in rules if text not in plan["unowned"]]:
+            yield (
+                f"{owner}: rules of others apply to its ports; remove them, "
+                f"or add their owner or port group to ovn_drift_trusted: {few(rules)}"
+            )
+
+
+def _is_trusted(rule: Result, trusted: set[str]) -> bool:
+    return rule["author"] in trusted or (rule["parent_table"] == "Port_Group" and rule["parent"] in trusted)
+
+
+def _rule_text(rule: Result) -> str:
+    text = f"{rule['table']} {rule['rule']} in {rule['parent_table']} {rule['parent']}"
+    return f"{text}, by {rule['author']}" if rule["author"] else text

@@ -1,96 +1,136 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The answers of the playbook apply."""
+"""The lines that the answers of the apply, drift and undo playbooks share."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Optional
+import shlex
+from collections.abc import Mapping, Sequence
+from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.documents import (
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import (
     MOST_DETAILS,
     arranged,
-    has_changes,
-    undo_review_command,
+    failure_lines,
+    playbook_command,
 )
 
-from .site import Result, RunAnswer
+from .site import Result, RunAnswer, StepFailed
 
 FAILED = "The reason follows."
-_MOST_FAILURES = 5
+_ABANDONED = (
+    "apply has written this owner, and its rows remain, but it has no directory here. "
+    "If another repository has it, give each repository a name in ovn_documents_repository, and apply both. "
+    "Otherwise, restore the directory, and apply it with state: absent or an empty document."
+)
+_REVIEW_AGAIN = "Review it again with --check --diff."
 
 
-def first(failures: Sequence[str]) -> list[str]:
-    """Return the first lines of many."""
-    if len(failures) <= _MOST_FAILURES:
-        return list(failures)
-    return [*failures[:_MOST_FAILURES], f"and {len(failures) - _MOST_FAILURES} more"]
+def counts_text(counts: Mapping[str, Mapping[str, int]]) -> str:
+    """Return the numbers of created, changed and removed rows."""
+    parts = []
+    for verb, tables in counts.items():
+        if tables:
+            rows = ", ".join(f"{number} {table}" for table, number in tables.items())
+            parts.append(f"{verb} {rows}")
+    return "; ".join(parts) or "no change"
+
+
+def summary(plan: Result) -> list[str]:
+    """Return the change of a network by the names in its definition, and of another document in numbers of rows."""
+    return list(plan.get("changes") or [counts_text(plan["counts"])])
+
+
+def changing(planned: Result) -> list[str]:
+    """Return the owners whose rows change."""
+    return [plan["owner"] for plan in planned["plans"] if plan["changed"]]
+
+
+def change_lines(planned: Result, has_diff: bool) -> list[str]:
+    """Return the lines of all changes, each after its owner."""
+    lines = []
+    unchanged = []
+    for plan in planned["plans"]:
+        if plan["changed"]:
+            lines += [f"{plan['owner']}: {line}" for line in summary(plan)]
+        else:
+            unchanged.append(plan["owner"])
+
+    if has_diff and len(lines) > MOST_DETAILS:
+        return ["The diff above shows the change."]
+    if unchanged:
+        lines.append(f"{few(unchanged)}: no change")
+    return lines
+
+
+def digest_of(planned: Result) -> str:
+    """Return the digest of a run. Without a change, it is one that approves nothing."""
+    digests = [plan["digest"] for plan in planned["plans"] if plan["changed"]]
+    return ",".join(digests or [planned["plans"][0]["digest"]])
+
+
+def check_plans(planned: Result, variable: str) -> None:
+    """Fail if a document cannot be applied, or if the change does not have the digest in this variable."""
+    if planned["errors"]:
+        raise StepFailed([f"{error['owner']}: {error['message']}" for error in planned["errors"]])
+    if planned["unreviewed"]:
+        problem = (
+            f"the change is not the reviewed one of {variable}, "
+            "because a document, the Northbound or the collection has changed since the review."
+        )
+        raise StepFailed([f"{owner}: {problem} {_REVIEW_AGAIN}" for owner in planned["unreviewed"]])
+    if planned["incomplete"]:
+        raise StepFailed([f"{variable}: this run would write only a part of the reviewed change. {_REVIEW_AGAIN}"])
 
 
 def refused(reasons: Sequence[str]) -> RunAnswer:
-    """Return the answer of a run that has ended before its first write."""
+    """Return the answer of a run that has written nothing."""
     return RunAnswer(arranged("Nothing was changed.", reasons, ["Correct this, and run the playbook again."]), FAILED)
 
 
-def checked(changes: Result, notes: Sequence[str], has_diff: bool) -> RunAnswer:
-    """Return the answer in check mode."""
-    next_step = f"To apply this change and no other, add: -e ovn_apply_digest={changes['digest']}"
-    details = _beside_diff(changes["lines"], has_diff)
-    lines = arranged("The documents can be applied. Nothing was changed.", details, [*notes, next_step])
-    return RunAnswer(lines, changed=bool(changes["changing"]), artifacts={"ovn_apply_digest": changes["digest"]})
+def not_written(result: Result, how_to_check: str) -> RunAnswer:
+    """Return the answer after the `write` step has failed."""
+    code = (result.get("failure") or {}).get("code")
+    if code not in (None, "outcome_unknown"):
+        return refused(failure_lines(result))
+    verdict = "It is unknown whether the change was written. It was written for all owners or for none."
+    return RunAnswer([verdict, *failure_lines(result), how_to_check], FAILED, changed=True)
 
 
-def applied(changes: Result, results: Sequence[Result], notes: Sequence[str], has_diff: bool) -> RunAnswer:
-    """Return the answer of a run that has succeeded. Only the planned `changes` are always in the user's words."""
-    changed = any(result["changed"] for result in results)
-    written = [result["owner"] for result in results if has_changes(result)]
-    if not written:
-        return RunAnswer(["The Northbound matches the documents: no change.", *notes], changed=changed)
-    last = written[-1]
-    ending = [*notes, f"To review a rollback of {last}, run: {undo_review_command(last)}"]
-    verdict = f"Applied the change of {', '.join(written)}."
-    return RunAnswer(arranged(verdict, _beside_diff(changes["lines"], has_diff), ending), changed=changed)
+def unresponsive_lines(outcome: Result) -> list[str]:
+    """Name the chassis that the run has not waited for."""
+    if not outcome.get("unresponsive"):
+        return []
+    names = ", ".join(outcome["unresponsive"])
+    return [f"Chassis that were already unresponsive, and keep their old flows until they reconnect: {names}"]
 
 
-def _beside_diff(changes: Sequence[str], has_diff: bool) -> Sequence[str]:
-    if has_diff and len(changes) > MOST_DETAILS:
-        return ["The diff above shows the change."]
-    return changes
+def undo_review_command(owners: Sequence[str]) -> str:
+    """Return the command that shows the rollback of some owners. Their names are quoted for Ansible too."""
+    return playbook_command("undo", "-e", f"ovn_owner={shlex.quote(','.join(owners))}", "--check")
 
 
-def tested_lines(result: Optional[Result], expectations: int) -> list[str]:
-    """Return what a test that has passed rests on."""
-    if result is None:
-        return ["Nothing was tested: ovn_expectations is empty."]
-    if result["answered_by"] == "packets" and not result["simulated_because"]:
-        return [f"Expectations met: {expectations}, with real packets in a copy of the network."]
-    if not result["simulated_because"]:
-        return [f"Expectations met: {expectations}, in a simulation."]
-    return [
-        f"Expectations met: {expectations}, in a simulation, which does not detect lost replies.",
-        f"Why not with real packets: {result['simulated_because']}",
-    ]
+def abandoned_lines(run: Mapping[str, Any], planned: Result) -> list[str]:
+    """Name the owners of this repository that have lost their directory."""
+    absent = _without_directory(run, planned)
+    return [f"{owner}: {_ABANDONED}" for owner, name in absent.items() if name == planned["repository"]]
 
 
-def unmet_lines(result: Result, expectations: int) -> list[str]:
-    """Return one line for each expectation that is not met, with its first packet."""
-    by_expectation: dict[int, list[Result]] = {}
-    for failure in result["failures"]:
-        by_expectation.setdefault(failure["expectation"], []).append(failure)
+def skipped_lines(run: Mapping[str, Any], planned: Result) -> list[str]:
+    """Name the directories and owners that a run ignores."""
     lines = []
-    for failure, *others in by_expectation.values():
-        line = " ".join(f"{failure['name']}: {failure['summary']}".splitlines())
-        if others:
-            line += f" ({len(others) + 1} connections fail; -v lists them)"
-        lines.append(line)
-    return [f"{len(by_expectation)} of {expectations} expectations were not met.", *first(lines)]
+    if skipped := [owner for owner in run["existing"] if owner not in run["owners"]]:
+        variable = "ovn_owner" if run["is_partial"] else "ovn_owners"
+        lines.append(f"Skipped, because {variable} does not list them: {', '.join(skipped)}")
+    if others := [owner for owner, name in _without_directory(run, planned).items() if name != planned["repository"]]:
+        lines.append(f"Owners from other repositories, which this run ignores: {few(others)}")
+    return lines
 
 
-def explain_lines(failures: Sequence[Result], expectations: Sequence[Result]) -> list[str]:
-    """Return the command that examines a failed connection on the site."""
-    from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import next_step
-
-    from_own_address = [failure for failure in failures if not expectations[failure["expectation"]].get("source")]
-    return next_step(from_own_address, playbook_command("explain"))
+def _without_directory(run: Mapping[str, Any], planned: Result) -> dict[str, str]:
+    """Return the repository of each owner that has no directory here. A run for selected owners ignores them."""
+    if run["is_partial"]:
+        return {}
+    return {owner: name for owner, name in sorted(planned["repositories"].items()) if owner not in run["existing"]}

@@ -1,39 +1,41 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Take back the changes of a run of apply that has failed."""
+"""The state in which a failed run of the apply playbook has left each owner."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping
 
-from .site import DocumentSite, Result, StepFailed, succeeded
-
-
-def roll_back(site: DocumentSite, applied: Sequence[Result], comment: str) -> dict[str, Result]:
-    """Restore the backups in reverse order, and return the outcome for each owner, as `rollback_report` takes it."""
-    outcomes = {}
-    for change in reversed(applied):
-        if not change.get("backup_file"):
-            continue
-        try:
-            outcomes[change["owner"]] = _restore(site, change["owner"], change["backup_file"], comment)
-        except StepFailed as e:
-            outcomes[change["owner"]] = {"error": str(e)}
-    return outcomes
+from .report import undo_review_command
+from .site import Result
 
 
-def _restore(site: DocumentSite, owner: str, backup_file: str, comment: str) -> Result:
-    """Restore a backup, unless the owner's rows have changed again.
+def rollback_lines(backups: Mapping[str, str], rollback: Result) -> list[str]:
+    """Return a line for each owner, and the next step.
 
-    The order leaves no gap: the comparison finds changes before it, and the digest refuses later ones.
+    :param backups: the backup file of each owner that the run has changed.
     """
-    backup: Result = {"owner": owner, "src": backup_file, "exact": True, "prune_limit": "100%"}
-    planned = succeeded(site.call("topology", check=True, **backup))
-    later = succeeded(site.compare(owner, diff=True, prune_limit="100%"))
-    if later["changed"]:
-        return {"overtaken": True}
-    comment = ": ".join(filter(None, ["Automatic rollback", comment]))
-    # Without wait: what has delayed the change would also make a written rollback fail.
-    succeeded(site.call("topology", digest=planned["digest"], user=site.run["user"], comment=comment, **backup))
-    return {"done": True}
+    overtaken = [later["owner"] for later in rollback["overtaken"]]
+    lines = []
+    for owner, file in backups.items():
+        earlier_rows = f"The rows from before this run are in {file}."
+        if owner in rollback["restored"]:
+            lines.append(f"{owner}: the change was rolled back.")
+        elif owner in overtaken:
+            lines.append(
+                f"{owner}: NOT rolled back, because its rows were changed again after this run's change, "
+                f"and a rollback would undo that too. {earlier_rows}"
+            )
+        else:
+            lines.append(f"{owner}: the rollback FAILED, so the change may still be in effect. {earlier_rows}")
+
+    if rollback["restored"] and not rollback["confirmed"]:
+        lines.append("The rollback is in the Northbound, but not confirmed to be in effect.")
+    if "error" in rollback:
+        lines.append(f"The rollback stopped at: {rollback['error']}")
+
+    if remaining := [owner for owner in backups if owner not in rollback["restored"]]:
+        command = undo_review_command(remaining)
+        return [*lines, f"Correct the document and apply it, or review the rollback with: {command}"]
+    return [*lines, "Correct the document or the site, and run this playbook again."]

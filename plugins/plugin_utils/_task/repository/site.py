@@ -1,32 +1,37 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The calls of modules with which the playbooks apply and drift reach the databases of a site."""
+"""The module calls with which the apply, drift and undo playbooks reach the databases of a site."""
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property
 from typing import Any, NamedTuple, Protocol
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import failure_lines
 
 Result = dict[str, Any]
 
 
 class CentralHost(Protocol):
-    """The host that runs the modules, and the screen."""
+    """The host that runs the module, and the screen."""
 
-    def call(self, module: str, options: Mapping[str, Any], check: bool = False, diff: bool = False) -> Result:
-        """Run a module of the collection. A failure is a result too.
+    def call(self, options: Mapping[str, Any], diff: bool) -> Result:
+        """Run the `repository_step` module. A failure is a result too.
 
         :raises HostLost: the host is unreachable.
         """
 
     def say(self, line: str) -> None:
         """Print a line at once."""
+
+    def show(self, diff: Result) -> None:
+        """Print a diff."""
+
+    def add_warning(self, warning: str) -> None:
+        """Add a warning to the task."""
 
 
 class HostLost(Exception):
@@ -66,16 +71,14 @@ class RunAnswer(NamedTuple):
 class DocumentSite:
     """A site, and the documents for it.
 
-    :param run: the result of the plan `document_settings`.
+    :param run: the result of `document_settings` or `undo_settings`.
     :param documents: JSON texts by owner. A module gets such a text faster than a dictionary.
-    :param networks: the owners whose documents are short forms.
-    :param defaults: by module, the options of all its calls.
+    :param defaults: the options of all calls under `topology`, and those of the tests under `reachability`.
     """
 
     host: CentralHost
     run: Mapping[str, Any]
     documents: Mapping[str, str]
-    networks: Sequence[str]
     defaults: Mapping[str, Mapping[str, Any]]
 
     @property
@@ -83,38 +86,33 @@ class DocumentSite:
         """The owners of this run, in their order."""
         return list(self.run["owners"])
 
-    def call(self, module: str, *, check: bool = False, diff: bool = False, **options: Any) -> Result:
-        """Run a module. An option that is `None` is not passed."""
-        return self.host.call(module, self._options(module, options), check, diff)
+    def plan(self, step: str, diff: bool, **options: Any) -> Result:
+        """Run a step that plans all owners, and show its diffs and warnings."""
+        planned: Result = succeeded(self._call(step, self.owners, diff, options))["outcome"]
+        owners_by_warning: dict[str, list[str]] = {}
+        for plan in planned["plans"]:
+            if diff and plan["changed"]:
+                self.host.show(plan["diff"])
+            for warning in dict.fromkeys(plan["advice"]):
+                owners_by_warning.setdefault(warning, []).append(plan["owner"])
 
-    def compare(self, owner: str, diff: bool = False, **options: Any) -> Result:
-        """Return the change that the document of an owner would make."""
-        return {**self._converge(owner, options, check=True, diff=diff), "item": owner}
+        for warning, owners in owners_by_warning.items():
+            self.host.add_warning(f"{warning} (in {few(owners)})" if len(self.owners) > 1 else warning)
+        return planned
 
-    def write(self, owner: str, diff: bool, **options: Any) -> Result:
-        """Apply the document of an owner."""
-        return {**self._converge(owner, options, check=False, diff=diff), "owner": owner}
+    def write(self, planned: Result, **options: Any) -> Result:
+        """Write exactly the planned changes. Return the module's result, which can be a failure."""
+        plans = [plan for plan in planned["plans"] if plan["is_staged"]]
+        options["digests"] = [plan["digest"] for plan in plans]
+        return self._call("write", [plan["owner"] for plan in plans], True, options)
 
-    def _converge(self, owner: str, options: Mapping[str, Any], check: bool, diff: bool) -> Result:
-        if owner in self.networks:
-            task_options = self._options("network", {**options, "expected_peers": self._consenting_to(owner)})
-            return self.host.call("network", {**self._short_forms[owner], **task_options}, check, diff)
-        document = self.documents[owner]
-        return self.call("topology", check=check, diff=diff, owner=owner, document=document, exact=True, **options)
-
-    @cached_property
-    def _short_forms(self) -> dict[str, Result]:
-        return {owner: json.loads(self.documents[owner]) for owner in self.networks}
-
-    def _consenting_to(self, owner: str) -> list[str]:
-        """Return the networks of this run that have an owner in `peers`. The module refuses an invalid `peers`."""
-        consenting = []
-        for name, network in self._short_forms.items():
-            peers = network.get("peers")
-            if network.get("state") != "absent" and isinstance(peers, Mapping) and owner in peers:
-                consenting.append(name)
-        return consenting
-
-    def _options(self, module: str, options: Mapping[str, Any]) -> dict[str, Any]:
-        given = {name: value for name, value in options.items() if value is not None}
-        return {**self.defaults[module], **given}
+    def _call(self, step: str, owners: list[str], diff: bool, options: Mapping[str, Any]) -> Result:
+        given = {name: value for name, value in options.items() if value not in (None, "")}
+        of_run = {
+            "step": step,
+            "owners": owners,
+            "documents": {owner: text for owner, text in self.documents.items() if owner in owners},
+            "directories": self.run.get("existing", []),
+            "user": self.run["user"],
+        }
+        return self.host.call({**self.defaults["topology"], **of_run, **given}, diff)

@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.network_databases import (
     team,
 )
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 
 WITHOUT_DNS = {**UPLINK, "dns": None}
 
@@ -119,7 +119,7 @@ def test_allow_rules_that_omit_the_dns_server(site: Networks, keys: dict[str, An
     site.apply(options)
 
 
-@pytest.mark.parametrize(("port", "warning"), [(80, "allow port 8080"), (8080, "")])
+@pytest.mark.parametrize(("port", "warning"), [(80, "which connects to tcp 8080"), (8080, "")])
 def test_ingress_rule_for_a_translated_port(site: Networks, port: int, warning: str) -> None:
     options = team(
         "red",
@@ -133,3 +133,19 @@ def test_ingress_rule_for_a_translated_port(site: Networks, port: int, warning: 
 def test_waiting_peer_with_public_addresses(site: Networks) -> None:
     options = team("red", peers={"blue": {"cidr": "198.51.100.0/24"}})
     site.apply(options, warns="198.51.100.0/24 cannot reach this network through the uplink")
+
+
+def test_waiting_peer_hides_the_dns_server(site: Networks) -> None:
+    options = team("red", uplink={**UPLINK, "dns": "10.0.0.53"}, peers={"blue": {"cidr": "10.0.0.0/8"}})
+    result = run_module("network", {**site.remotes, **options}, warnings=True)
+    assert "has the DNS server 10.0.0.53" in str(warning_texts(result))
+
+
+def test_egress_rule_for_the_backends_with_the_outer_port(site: Networks) -> None:
+    options = team(
+        "red",
+        workloads={"web": {}, "job": {"groups": ["jobs"]}},
+        security_groups={"jobs": [{"direction": "egress", "protocol": "tcp", "ports": 80, "to": {"workload": "web"}}]},
+        load_balancers={"www": {"port": 80, "to": {"workloads": "web", "port": 8080}}},
+    )
+    site.apply(options, warns="ports: [8080]")

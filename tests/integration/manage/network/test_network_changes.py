@@ -428,10 +428,9 @@ def test_many_workloads_share_a_line(site: Networks) -> None:
         return team("pay", workloads=workloads)
 
     assert "+ 29 workloads vm-[1:19], vm-[21:30], subnet main, groups db" in run(site, network("vm"))["changes"]
-    assert run(site, network("vm", on_demand=True, floating_ip="auto"), check=True)["changes"] == [
-        "~ 29 workloads vm-[1:19], vm-[21:30]: on_demand true (was false)",
-        "+ 29 workloads vm-[1:19], vm-[21:30]: each gets a floating IP",
-    ]
+    shared, *floating = run(site, network("vm", on_demand=True, floating_ip="auto"), check=True)["changes"]
+    assert shared == "~ 29 workloads vm-[1:19], vm-[21:30]: on_demand true (was false)"
+    assert [line.startswith("+ floating IP 192.0.2.") for line in floating] == [True] * 29
     site.nb.ctl(*" -- ".join(f"lsp-set-enabled vm-{number} disabled" for number in range(1, 13)).split())
     assert run(site, network("vm"))["changes"] == ["~ 12 Logical_Switch_Port rows vm-[1:12]: enabled unset (was false)"]
 
@@ -459,3 +458,13 @@ def test_lines_are_made_only_for_a_reader(nb: Ovsdb, sb: Ovsdb) -> None:
     task = {**Networks(nb, sb).remotes, **shop()}
     assert run_module("network", task, check=True, diff=False)["changes"]
     assert "changes" not in run_module("network", task, diff=False)
+
+
+def test_long_lists_show_what_differs(site: Networks) -> None:
+    def network(last: str) -> dict[str, Any]:
+        admins = {"name": "admins", "addresses": [*(f"198.19.0.{number}" for number in range(1, 12)), last]}
+        return team("pay", document={"address_sets": [admins]})
+
+    run(site, network("198.19.0.99"))
+    (line,) = run(site, network("64.0.0.0/2"))["changes"]
+    assert line == "~ Address_Set admins: addresses with 64.0.0.0/2, without 198.19.0.99"

@@ -10,9 +10,23 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.repository.names import repository_name
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.yaml import yaml_load
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.document_parts import joined
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import plan
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import difference_lines
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.report import (
+    abandoned_lines,
+    not_written,
+    skipped_lines,
+)
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.rollback import rollback_lines
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.settings import (
+    document_networks,
+    document_settings,
+    undo_settings,
+)
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.slips import hidden_approval, near_misses
 
 
 def _joined(directory: Path, files: dict[str, str]) -> dict[str, Any]:
@@ -71,14 +85,14 @@ def test_empty_guards(tmp_path: Path) -> None:
         "ovn_documents_site": None,
         "ovn_apply_prune_limit": "",
         "ovn_apply_only_own": "",
+        "ovn_owner": [],
+        "ovn_owners": "",
     }
-    assert [
-        refusal.split(": ")[0] for refusal in plan("document_settings", tmp_path, [], [], "", empty)["refusals"]
-    ] == [*empty]
+    assert [refusal.split(": ")[0] for refusal in document_settings(tmp_path, [], [], "", empty)["refusals"]] == [
+        *empty
+    ]
     assert (
-        plan("document_settings", tmp_path, [], [], "", {"ovn_apply_digest": False, "ovn_apply_prune_limit": 0})[
-            "refusals"
-        ]
+        document_settings(tmp_path, [], [], "", {"ovn_apply_digest": False, "ovn_apply_prune_limit": 0})["refusals"]
         == []
     )
 
@@ -98,9 +112,10 @@ def test_repository(
     directories: list[str], repositories: dict[str, str], chosen: str, name: str, abandoned: list[str]
 ) -> None:
     run = {"existing": directories, "owners": directories, "is_partial": False}
-    found = plan("document_repository", run, repositories, chosen)
-    assert (found["repository"], [text.split(":")[0] for text in found["abandoned"]]) == (name, abandoned)
-    assert plan("document_repository", {**run, "is_partial": True}, repositories, chosen)["abandoned"] == []
+    assert (chosen or repository_name(directories, repositories)) == name
+    planned = {"repository": name, "repositories": repositories}
+    assert [line.split(":")[0] for line in abandoned_lines(run, planned)] == abandoned
+    assert abandoned_lines({**run, "is_partial": True}, planned) == []
 
 
 def test_drift_trusts_some_rules() -> None:
@@ -117,17 +132,17 @@ def test_drift_trusts_some_rules() -> None:
         {**rule, "parent": "all", "author": "security"},
         {**rule, "parent": "pods", "author": "ovn-kubernetes"},
     ]
-    planned = [{"item": "shop", "counts": {}}]
-    (refusal,) = plan("document_drift", planned, rules)["refusals"]
+    planned = {"plans": [{"owner": "shop", "changed": False, "unowned": []}], "foreign_rules": rules}
+    (refusal,) = difference_lines(planned, [])
     assert refusal.endswith(": ACL to-lport 7 ip in Port_Group debug, ACL to-lport 7 ip in Port_Group all, by security")
-    assert plan("document_drift", planned, rules, "debug,security")["refusals"] == []
+    assert list(difference_lines(planned, "debug,security")) == []
 
 
 def test_owners_keep_their_order(tmp_path: Path) -> None:
     for name in ("a", "b", "c", ".git"):
         (tmp_path / name).mkdir()
-    assert plan("document_settings", tmp_path, [], [], "", {})["owners"] == ["a", "b", "c"]
-    assert plan("document_settings", tmp_path, ["c", "a"], "b, a,c", "", {})["owners"] == ["c", "a", "b"]
+    assert document_settings(tmp_path, [], [], "", {})["owners"] == ["a", "b", "c"]
+    assert document_settings(tmp_path, ["c", "a"], "b, a,c", "", {})["owners"] == ["c", "a", "b"]
 
 
 def test_wrong_variables(tmp_path: Path) -> None:
@@ -137,48 +152,67 @@ def test_wrong_variables(tmp_path: Path) -> None:
         "ovn_expectations": "tests.yml",
         "ovn_northbound": "unix:/nb",
     }
-    refusals = plan("document_settings", tmp_path, [], "typo", "", settings)["refusals"]
+    refusals = document_settings(tmp_path, [], "typo", "", settings)["refusals"]
     assert [refusal.split(":")[0] for refusal in refusals] == [*settings, "ovn_owner"]
-    untested = plan("document_settings", tmp_path, [], "typo", "", {"ovn_expectations": [{}], "ovn_apply_wait": "none"})
+    untested = document_settings(tmp_path, [], "typo", "", {"ovn_expectations": [{}], "ovn_apply_wait": "none"})
     assert untested["refusals"][0].startswith("ovn_apply_wait: must be sb or hv")
-    assert plan("undo_settings", "a,b", "", {})["refusals"] == ["ovn_owner: must name one owner: -e ovn_owner=NAME"]
-
-
-def test_failed_rollback_names_the_remedy() -> None:
-    report = plan(
-        "rollback_report", [{"owner": "shop", "backup_file": "/b.json"}], "1 of 2", {"shop": {"error": "no leader"}}, {}
-    )
-    assert "shop: the rollback FAILED, so the change may still be in effect: no leader" in report
-    assert "ansible-playbook northbound.ovn.undo -e ovn_owner=shop --check" in report
-    assert "/b.json" in report
-
-
-def test_lost_reply_is_not_reported_as_no_change() -> None:
-    report = plan(
-        "rollback_report", [{"owner": "shop", "failed": True, "failure": {"code": "timeout"}}], "gave up", {}, {}
-    )
-    assert "unknown whether the change was written" in report
-    assert "Nothing was changed" not in report
-
-
-def test_undo_runs_where_the_backup_is() -> None:
-    missing = {"msg": "no backup", "failure": {"code": "not_found"}}
-    change = {"time": "now", "user": "alice", "counts": {}, "host": "c2.example.net", "backup_file": "/b.json"}
-    assert plan("undo_host", "shop", [change], {"c1": missing, "c2": {"digest": "0"}})["host"] == "c2"
-    assert "was written on c2.example.net" in plan("undo_host", "shop", [change], {"c1": missing})["refusals"][0]
-    assert plan("undo_host", "shop", [], {"c1": missing, "c2": {"digest": "0"}})["host"] == "c2", (
-        "the history has forgotten the change"
-    )
-    assert plan("undo_host", "shop", [], {"c1": missing, "c2": missing})["refusals"] == ["ovn_owner: no backup"]
-    assert "`backup: true`" in plan("undo_host", "shop", [{**change, "backup_file": None}], {})["refusals"][0]
+    assert undo_settings("", "", {})["refusals"][0].startswith("ovn_owner: must name")
 
 
 def test_short_form_is_its_directory_and_sets_no_task_options() -> None:
-    found = plan(
-        "document_networks", {"raw": '{"logical_switches": []}', "shop": '{"name": "blog", "backup_dir": "/etc"}'}
-    )
+    found = document_networks({"raw": '{"logical_switches": []}', "shop": '{"name": "blog", "backup_dir": "/etc"}'})
     assert found["owners"] == ["shop"]
     assert found["refusals"] == [
         "shop: name: must be the name of its directory, not blog",
         "shop: backup_dir: the playbook sets this option; remove it",
     ]
+
+
+def test_failed_rollback_names_the_remedy() -> None:
+    report = "\n".join(rollback_lines({"shop": "/b.json"}, {"restored": [], "overtaken": [], "error": "no leader"}))
+    for words in ("shop: the rollback FAILED", "no leader", "northbound.ovn.undo -e ovn_owner=shop --check", "/b.json"):
+        assert words in report
+
+
+@pytest.mark.parametrize("result", [{"failure": {"code": "outcome_unknown"}}, {"module_stderr": "Killed"}])
+def test_lost_reply_is_not_reported_as_no_change(result: dict[str, Any]) -> None:
+    assert not_written(result, "").lines[0].startswith("It is unknown whether the change was written")
+
+
+def test_undo_runs_where_the_backup_is() -> None:
+    missing = {"outcome": {"errors": [{"message": "no backup"}]}}
+    assert plan("undo_host", {"c1": missing, "c2": {"outcome": {"errors": [], "changes": []}}})["host"] == "c2"
+    assert plan("undo_host", {"c1": missing, "c2": missing})["refusals"] == ["ovn_owner: no backup"]
+
+
+def test_skipped_directories_are_named() -> None:
+    run = {"existing": ["blue", "red"], "owners": ["blue"], "is_partial": False}
+    assert skipped_lines(run, {"repositories": {}}) == ["Skipped, because ovn_owners does not list them: red"]
+
+
+@pytest.mark.parametrize(
+    ("name", "meant"),
+    [
+        ("ovn_onwer", "ovn_owner"),
+        ("ovn_apply_owner", "ovn_owner"),
+        ("ovn_digest", "ovn_apply_digest"),
+        ("apply_digest", "ovn_apply_digest"),
+        ("ovn_undo_digest", "ovn_apply_digest"),
+        ("ovn_prune_limit", "ovn_apply_prune_limit"),
+        ("ovn_expectation", "ovn_expectations"),
+    ],
+)
+def test_near_miss_of_a_guard(name: str, meant: str) -> None:
+    assert near_misses("apply", {name: "x"})[name].endswith(f"did you mean {meant}?")
+
+
+def test_variables_that_are_no_slips() -> None:
+    variables = {"owner": 1, "ovn_owners": 1, "ovn_rack": 1, "ovn_site": 1, "ovn_documents_site": "{{ ovn_site }}"}
+    assert near_misses("apply", variables) == {}
+    assert near_misses("undo", {"awx_job_id": 7, "ovn_apply_digest": "x"}) == {}
+
+
+def test_empty_digest_in_a_workflow() -> None:
+    assert hidden_approval("apply", {"awx_workflow_job_id": 7, "ovn_apply_digest": ""})
+    assert not hidden_approval("apply", {"awx_workflow_job_id": 7})
+    assert not hidden_approval("apply", {"awx_job_id": 7, "ovn_apply_digest": ""})

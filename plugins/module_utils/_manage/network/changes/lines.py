@@ -20,7 +20,7 @@ from ...._ovn.network.records import (
 )
 from ...._ovn.network.rule_records import RuleRecord
 from ...._ovn.network.rule_text import rule_text
-from ..phrases import MANY, forward_texts, names_text, natural_order, ports_text
+from ..phrases import MANY, difference_text, forward_texts, names_text, natural_order, ports_text
 from .causes import rules_of
 from .compare import RecordChange
 
@@ -104,9 +104,7 @@ class _LineWriter:
         fields = [field for field in change.fields if not self._is_told_elsewhere(field, old, new)]
         if fields:
             details = "; ".join(_changed_value(field, getattr(old, field), getattr(new, field)) for field in fields)
-            shared = None
-            if isinstance(new, WorkloadRecord):
-                shared = ": " + "; ".join(_change_of_many(field, old, new) for field in fields)
+            shared = f": {details}" if isinstance(new, WorkloadRecord) else None
             yield _Line("~", change.name, f"{_subject(change)}: {details}", shared)
         if isinstance(old, WorkloadRecord) and isinstance(new, WorkloadRecord):
             yield from _outside_lines("+", new, old, change.name)
@@ -160,12 +158,10 @@ def _count_differences(old: RuleRecord, new: RuleRecord) -> int:
 def _whole_record(sign: str, change: RecordChange, record: AnyRecord) -> _Line:
     fields = [field for field in record._fields if _is_worth_telling(field, record)]
     text = ", ".join([_subject(change), *(_value_with_word(field, getattr(record, field)) for field in fields)])
-    if not isinstance(record, WorkloadRecord):
+    if not isinstance(record, WorkloadRecord) or record.floating_ip:
         return _Line(sign, change.name, text)
     shared = [f"subnet {record.subnet}"]
     shared += [_value_with_word(field, getattr(record, field)) for field in fields if field not in _INDIVIDUAL]
-    if record.floating_ip:
-        shared.append("each with a floating IP")
     return _Line(sign, change.name, text, f", {', '.join(shared)}")
 
 
@@ -220,24 +216,14 @@ def _changed_value(field: str, old: Any, new: Any) -> str:
     if field == "name":
         return f"renamed from {old}"
     if field == "backends" and max(len(old), len(new)) > MANY:
-        differences = {"with": set(new) - set(old), "without": set(old) - set(new)}
-        return "backends " + ", ".join(f"{word} {names_text(names)}" for word, names in differences.items() if names)
+        return f"backends {difference_text(old, new)}"
     return f"{_WORDS.get(field, field)} {_value_text(field, new)} (was {_value_text(field, old)})"
-
-
-def _change_of_many(field: str, old: AnyRecord, new: AnyRecord) -> str:
-    if field == "name":
-        return "renamed"
-    if field in _INDIVIDUAL:
-        return f"another {_WORDS.get(field, field)}"
-    return _changed_value(field, getattr(old, field), getattr(new, field))
 
 
 def _outside_lines(sign: str, record: WorkloadRecord, other: WorkloadRecord, name: str) -> Iterator[_Line]:
     """Return the lines for the floating IPs and forwards that only one version of a workload has."""
     floating_ips = [address for address in record.floating_ip if address not in other.floating_ip]
     if floating_ips:
-        shared = ": each gets a floating IP" if sign == "+" else ": each loses a floating IP"
-        yield _Line(sign, name, f"floating IP {', '.join(floating_ips)} of {name}", shared)
+        yield _Line(sign, name, f"floating IP {', '.join(floating_ips)} of {name}")
     for text in forward_texts(set(record.forward) - set(other.forward)):
         yield _Line(sign, name, f"forward {text} of {name}")

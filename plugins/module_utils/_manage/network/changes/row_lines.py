@@ -8,16 +8,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from ...._base.errors import few
 from ...._ovn.network.rows import NetworkRow
 from ...topology.diff import RULES
-from ..phrases import MANY, names_text, natural_order
+from ..phrases import MANY, difference_text, names_text, natural_order
 from .other_rows import CellChange, OtherRowChange
 from .rows import label_of
 
 
 def row_lines(changes: Iterable[OtherRowChange]) -> Iterator[str]:
-    """Return a line for each change. Many of one table share a line, unless their rows decide where packets go."""
+    """Return a line for each change. Many equal ones share a line, unless their rows decide where packets go."""
     kinds: dict[tuple[str, str], list[OtherRowChange]] = {}
     for change in changes:
         kinds.setdefault((change.row.table, change.sign), []).append(change)
@@ -30,16 +29,15 @@ def row_lines(changes: Iterable[OtherRowChange]) -> Iterator[str]:
 
 
 def _shared_lines(table: str, sign: str, changes: list[OtherRowChange]) -> Iterator[str]:
-    """Return a line for the rows in which the same columns change, with the values if these are the same too."""
-    by_columns: dict[tuple[str, ...], list[OtherRowChange]] = {}
-    for change in changes:
-        by_columns.setdefault(tuple(sorted({cell.cell.column for cell in change.cells})), []).append(change)
-    for columns, alike in sorted(by_columns.items()):
-        details = {_details(change) for change in alike}
-        subject = f"{len(alike):,} {table} rows {names_text(label_of(change.row) for change in alike)}"
-        if len(alike) == 1:
-            subject = _row_text(alike[0].row)
-        yield _line(sign, subject, details.pop() if len(details) == 1 else f"various {', '.join(columns)}")
+    """Return one line for the rows that change in the same way."""
+    by_details: dict[str, list[NetworkRow]] = {}
+    for change in sorted(changes, key=lambda change: natural_order(_row_text(change.row))):
+        by_details.setdefault(_details(change), []).append(change.row)
+    for details, rows in by_details.items():
+        if len(rows) == 1:
+            yield _line(sign, _row_text(rows[0]), details)
+        else:
+            yield _line(sign, f"{len(rows):,} {table} rows {names_text(map(label_of, rows))}", details)
 
 
 def _line(sign: str, subject: str, details: str) -> str:
@@ -54,8 +52,8 @@ def _row_text(row: NetworkRow) -> str:
 def _details(change: OtherRowChange) -> str:
     cells = sorted(change.cells, key=lambda cell: cell.cell)
     if change.sign == "~":
-        return few(map(_changed_cell, cells), MANY)
-    return few(map(_cell_of_whole_row, cells), MANY)
+        return ", ".join(map(_changed_cell, cells))
+    return ", ".join(map(_cell_of_whole_row, cells))
 
 
 def _is_reference_in_set(change: CellChange) -> bool:
@@ -69,6 +67,8 @@ def _place(change: CellChange) -> str:
 def _changed_cell(change: CellChange) -> str:
     if _is_reference_in_set(change):
         return f"{change.cell.column} {'with' if change.new else 'without'} {change.cell.key}"
+    if isinstance(change.old, list) and isinstance(change.new, list) and not set(change.old).isdisjoint(change.new):
+        return f"{_place(change)} {difference_text(map(str, change.old), map(str, change.new))}"
     return f"{_place(change)} {_value_text(change.new)} (was {_value_text(change.old)})"
 
 
@@ -84,5 +84,5 @@ def _value_text(value: Any) -> str:
     if isinstance(value, bool):
         return "true" if value else "false"
     if isinstance(value, list):
-        return f"[{few(map(str, value), MANY)}]"
+        return f"[{', '.join(map(str, value))}]"
     return str(value) or '""'

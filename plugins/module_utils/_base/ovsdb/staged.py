@@ -1,0 +1,207 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Collect several transactions into one, and read the database as if they had been committed."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from typing import Any
+from uuid import NAMESPACE_OID, uuid4, uuid5
+
+from ..errors import GuardFailed
+from .cache import RowCache
+from .changes import Changes, Operation, Values, selected_uuid, uuids_in
+from .client import Client, Select
+from .removals import Removals
+from .schema import Schema, SchemaColumn
+from .wire import matches, wire_of, with_uuids
+
+RowsByTable = Mapping[str, set[str]]  # uuids
+
+_WRITES = ("insert", "update", "mutate", "delete")
+
+
+class StagedClient(Client):
+    """A client that writes nothing. `operations` is the transaction that would write everything it was given.
+
+    The server evaluates the guards in that transaction after the operations before them, so they see the same rows as
+    `select` did.
+    """
+
+    def __init__(self, client: Client) -> None:  # pylint: disable=super-init-not-called
+        self.database = client.database
+        self.deadline = client.deadline
+        self.operations: list[Operation] = []
+        self.deleted: dict[str, set[str]] = defaultdict(set)
+        self.hidden: RowsByTable = {}  # selects and guards ignore these rows
+        self.seed = ""  # equal seeds give equal uuids to the rows of equal transactions
+        self._client = client
+        self._rows: dict[str, dict[str, Values]] = defaultdict(dict)  # inserted and changed, by table and uuid
+
+    @property
+    def remote(self) -> str | None:
+        """The current server."""
+        return self._client.remote
+
+    @property
+    def schema(self) -> Schema:
+        """The schema of the current server."""
+        return self._client.schema
+
+    @property
+    def writes(self) -> list[Operation]:
+        """The operations without guards and comments."""
+        return [operation for operation in self.operations if operation["op"] in _WRITES]
+
+    def close(self) -> None:
+        """Close the connection; the next call reconnects."""
+        self._client.close()
+
+    def select(self, *selects: Select) -> list[list[dict[str, Any]]]:
+        """Return the rows of each select after the staged operations."""
+        self._client.deadline = self.deadline
+        asked = [_with_uuid_column(select) if self._differs(select.table) else select for select in selects]
+        results = self._client.select(*asked)
+        for index, select in enumerate(selects):
+            if self._differs(select.table) and select.can_match(self.schema):
+                results[index] = self._overlay(select, results[index])
+        return results
+
+    def _differs(self, table: str) -> bool:
+        return bool(self._rows[table] or self.deleted[table] or self.hidden.get(table))
+
+    def _overlay(self, select: Select, stored: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        table = select.table
+        replaced = (self._rows[table], self.deleted[table], self.hidden.get(table, ()))
+        rows = [row for row in stored if not any(row["_uuid"][1] in uuids for uuids in replaced)]
+
+        columns = [self.schema.column(table, name) for name in _with_uuid_column(select).columns]
+        for values in self._matching(select):
+            rows.append({column.name: wire_of(column, values[column.name]) for column in columns})
+
+        if "_uuid" in select.columns:
+            return rows
+        rows = [{name: row[name] for name in select.columns} for row in rows]
+        return list({repr(row): row for row in rows}.values())  # like the server
+
+    def _matching(self, select: Select) -> list[Values]:
+        staged = self._rows[select.table]
+        uuid = selected_uuid(select.where)
+        uuids = staged.keys() & {uuid} if uuid else staged
+        rows = [staged[uuid] for uuid in uuids if uuid not in self.hidden.get(select.table, ())]
+        for name, function, wire in select.where:
+            column = self.schema.column(select.table, name)
+            argument = column.to_native(wire)
+            rows = [values for values in rows if matches(values[name], function, argument)]
+        return rows
+
+    def transact(self, operations: list[Operation]) -> list[dict[str, Any]]:
+        """Stage a transaction. Its writes must select one row each, by uuid or as the only one of its table.
+
+        :raises GuardFailed: a row that it changes no longer exists.
+        """
+        operations = self._resolved(operations)
+        changes = Changes(self.schema, operations)
+        garbage = list(self._garbage(changes))
+        self._stage([*operations, *garbage])
+        tables = {operation["table"] for operation in [*operations, *garbage] if operation["op"] == "delete"}
+        self._stage(list(self._dangling_references(tables)))
+        return [{"uuid": ["uuid", operation["uuid"]]} if "uuid" in operation else {} for operation in operations]
+
+    def _resolved(self, operations: list[Operation]) -> list[Operation]:
+        """Return the operations with a uuid for each new row, and with guards that ignore the hidden rows."""
+        inserts = [operation for operation in operations if "uuid-name" in operation]
+        uuids = {insert["uuid-name"]: self._uuid_for(insert) for insert in inserts}
+        only_rows: dict[str, str] = {}
+
+        resolved = []
+        for given in operations:
+            operation = with_uuids(given, uuids)
+            table = operation.get("table", "")
+            if operation["op"] == "insert":
+                operation["uuid"] = uuids.get(operation.pop("uuid-name", "")) or str(uuid4())
+                only_rows[table] = operation["uuid"]
+            elif operation["op"] == "wait":
+                operation["where"] += [["_uuid", "!=", ["uuid", uuid]] for uuid in self.hidden.get(table, ())]
+            elif operation["op"] in _WRITES and not operation["where"]:
+                operation["where"] = _by_uuid(only_rows.get(table) or self._only_row(table))
+            resolved.append(operation)
+        return resolved
+
+    def _uuid_for(self, insert: Operation) -> str:
+        if self.schema.has_one_row(insert["table"]):
+            return str(uuid4())  # it identifies the database
+        identity = [self.seed, insert["table"], insert["uuid-name"], insert["row"].get("name")]
+        return str(uuid5(NAMESPACE_OID, ascii(identity)))
+
+    def _only_row(self, table: str) -> str:
+        (rows,) = self.select(Select(table, (), ("_uuid",)))
+        if len(rows) != 1:
+            raise GuardFailed(f"{table} has {len(rows)} rows", table=table)
+        return str(rows[0]["_uuid"][1])
+
+    def _garbage(self, changes: Changes) -> Iterator[Operation]:
+        """Delete the rows that lose their last reference. The server would only do so when it commits."""
+        if not changes.can_drop_references():
+            return
+        removals = Removals(RowCache(self, {}, None, scans=True), changes)
+        for table in self.schema.tables():
+            for uuid in sorted(removals.unreferenced(table)):
+                yield {"op": "delete", "table": table, "where": _by_uuid(uuid)}
+
+    def _dangling_references(self, targets: set[str]) -> Iterator[Operation]:
+        """Remove the weak references to deleted rows, which the server also does only when it commits."""
+        for column in self._weak_columns(targets):
+            in_use = ((column.name, "!=", ["set", []]),)
+            (rows,) = self.select(Select(column.table, in_use, ("_uuid", column.name)))
+            for row in rows:
+                referred = uuids_in(column.to_native(row[column.name]))
+                if dangling := self.deleted[str(column.ref_table)].intersection(referred):
+                    mutation = [column.name, "delete", ["set", [["uuid", uuid] for uuid in sorted(dangling)]]]
+                    where = _by_uuid(row["_uuid"][1])
+                    yield {"op": "mutate", "table": column.table, "where": where, "mutations": [mutation]}
+
+    def _weak_columns(self, targets: set[str]) -> Iterator[SchemaColumn]:
+        for table in self.schema.tables() if targets else ():
+            for name in self.schema.columns(table):
+                column = self.schema.column(table, name)
+                if column.ref_table in targets and not column.is_strong and (column.is_set or column.is_optional):
+                    yield column
+
+    def _stage(self, operations: list[Operation]) -> None:
+        changes = Changes(self.schema, operations)
+        written = {table: self._rows_after(changes, table) for table in changes.tables}
+        for table, rows in written.items():
+            self._rows[table].update(rows)
+            for uuid in changes.deleted(table):
+                self._rows[table].pop(uuid, None)
+                self.deleted[table].add(uuid)
+        self.operations += operations
+
+    def _rows_after(self, changes: Changes, table: str) -> dict[str, Values]:
+        columns = [self.schema.column(table, name) for name in self.schema.columns(table)]
+        empty = {column.name: column.empty for column in columns}
+        before = dict.fromkeys(changes.inserted(table), empty)
+
+        names = ("_uuid", *self.schema.columns(table))
+        existing = [uuid for uuid in changes.updated(table) if uuid not in before]
+        for wires in self.select(*(Select(table, (("_uuid", "==", ["uuid", uuid]),), names) for uuid in existing)):
+            if not wires:
+                raise GuardFailed(f"a row of {table} has been removed", table=table)
+            before.update(self.schema.rows(table, wires))
+
+        after: dict[str, Values] = {}
+        for uuid, old in before.items():
+            values = {column.name: changes.value_after(column, uuid, old[column.name]) for column in columns}
+            after[uuid] = {"_uuid": uuid, **values}
+        return after
+
+
+def _with_uuid_column(select: Select) -> Select:
+    return select if "_uuid" in select.columns else select._replace(columns=("_uuid", *select.columns))
+
+
+def _by_uuid(uuid: str) -> list[list[Any]]:
+    return [["_uuid", "==", ["uuid", uuid]]]

@@ -1,0 +1,58 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check a topology document or a backup, and apply it with all its warnings."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any, Optional
+
+from ..._base.ovsdb.client import Client
+from ..._ovn.match.task import Matches
+from ..topology.advice import document_advice, match_warnings
+from ..topology.apply import DocumentSource, TopologyOutcome, apply_source
+from ..topology.document import Problems, nodes
+from ..topology.options import ownership_of
+from ..topology.spoofing import spoofing_warnings
+
+
+class ParsedDocument:
+    """A valid document.
+
+    :param options: the `topology` module's options for `ownership_of`.
+    :param matches: collects its match expressions; `None` leaves them unchecked.
+    """
+
+    def __init__(self, document: Any, options: Mapping[str, Any], matches: Optional[Matches]) -> None:
+        self._document = document
+        self._options = options
+        self._matches = matches
+        self._source = self._parse(document, matches)
+
+    def _parse(self, document: Any, matches: Optional[Matches] = None) -> DocumentSource:
+        problems = Problems(matches)
+        rows = nodes(document, problems)
+        problems.raise_if_any()
+        return DocumentSource(rows, ownership_of(self._options, document, problems))
+
+    def match_warnings(self, client: Client) -> list[str]:
+        """Return the warnings about match expressions."""
+        return list(match_warnings(client, self._source.nodes, self._matches)) if self._matches else []
+
+    def apply(self, client: Client, **options: Any) -> TopologyOutcome:
+        """Apply the document, with the options of `apply_source`."""
+        outcome = apply_source(client, partial(self._current_source, client), **options)
+        rows = self._source.nodes
+        outcome.warnings += [*document_advice(rows, client.schema), *spoofing_warnings(rows)]
+        return outcome
+
+    def _current_source(self, client: Client) -> DocumentSource:
+        ownership = self._source.ownership
+        if not (ownership.restored and ownership.owner and ownership.exact):
+            return self._source
+
+        from ..network.restored_links import with_current_links
+
+        return with_current_links(client, ownership.owner, self._document, self._parse) or self._source

@@ -1,0 +1,152 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Plan the documents of several owners as one transaction. Each plan sees the rows that the earlier ones write."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from itertools import product
+
+from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, OvsdbError, SchemaMismatch
+from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.staged import RowsByTable, StagedClient
+from ..._ovn.network.rows import PORTS, marked_by
+from ..topology.journal import Journal
+from ..topology.record import Record
+from .documents import OwnerChange, OwnerDocument
+
+DOCUMENT_ERRORS = (InvalidValue, Conflict, NotFound, Ambiguous, SchemaMismatch)
+
+_EXCHANGED = (PORTS, "NAT", "Load_Balancer")  # the rows that hold global names and public addresses
+_UNSETTLED = "another document of this run changes its rows again, so the next run will find a change"
+
+
+class RepositoryPlan:
+    """The changes of all owners, in the order of their operations in `staged`.
+
+    :param new_record: returns the record for an attempt to plan a document.
+    :param restart_timeout: gives a client the whole timeout again.
+    """
+
+    def __init__(
+        self, client: Client, new_record: Callable[[OwnerDocument], Record], restart_timeout: Callable[[Client], None]
+    ) -> None:
+        self.staged = StagedClient(client)
+        self.changes: dict[str, OwnerChange] = {}
+        self.errors: dict[str, OvsdbError] = {}
+        self._new_record = new_record
+        self.restart_timeout = restart_timeout
+        self._journal = Journal(client)
+
+    @property
+    def changing(self) -> list[str]:
+        """The owners whose rows change."""
+        return [owner for owner, change in self.changes.items() if change.outcome.changes]
+
+    @property
+    def digests(self) -> dict[str, str]:
+        """The digest of each owner that has operations."""
+        return {owner: change.record.digest for owner, change in self.changes.items() if change.is_staged}
+
+    def add(self, documents: Sequence[OwnerDocument]) -> None:
+        """Plan the documents. One that fails is retried after the others, which may free or create what it needs."""
+        waiting = list(documents)
+        while waiting:
+            staged_before = len(self.staged.operations)
+            for document in waiting:
+                self._stage(document)
+            waiting = [document for document in waiting if document.owner in self.errors]
+            if len(self.staged.operations) == staged_before:
+                break
+
+        if len(waiting) > 1:
+            self._exchange(waiting)
+
+    def _stage(self, document: OwnerDocument) -> None:
+        owner = document.owner
+        staged = self.staged
+        staged_before = len(staged.operations)
+        self.restart_timeout(staged)
+        # A later owner's digest can contain the uuids of new rows, so each run must choose the same ones.
+        staged.seed = f"{self._journal.site.uuid} {owner} {self._journal.latest(owner)}"
+        try:
+            change = document.apply(staged, self._new_record(document))
+        except DOCUMENT_ERRORS as e:
+            self.errors[owner] = e
+            return
+        change.is_staged = len(staged.operations) > staged_before
+        self.errors.pop(owner, None)
+        self.changes.pop(owner, None)
+        self.changes[owner] = change
+
+    def _exchange(self, documents: Sequence[OwnerDocument]) -> None:
+        """Plan owners that wait for each other's names or addresses: each ignores the rows that the others remove."""
+        owned = {document.owner: self._exchangeable_rows(document.owner) for document in documents}
+        removed = {}
+        for document in documents:
+            trial = StagedClient(self.staged)
+            trial.hidden = _rows_of_others(owned, document.owner)
+            self.restart_timeout(trial)
+            with suppress(*DOCUMENT_ERRORS):
+                document.apply(trial, Record())
+                removed[document.owner] = trial.deleted
+
+        for document in documents:
+            self.staged.hidden = _rows_of_others(removed, document.owner)
+            self._stage(document)
+        self.staged.hidden = {}
+
+        for owner, table in product(removed.keys() - self.errors.keys(), _EXCHANGED):
+            if not removed[owner][table] <= self.staged.deleted[table]:
+                self.errors[owner] = Conflict("its rows have changed during this run")
+
+    def _exchangeable_rows(self, owner: str) -> RowsByTable:
+        results = self.staged.select(*(Select(table, marked_by(owner), ("_uuid",)) for table in _EXCHANGED))
+        return {table: {row["_uuid"][1] for row in rows} for table, rows in zip(_EXCHANGED, results)}
+
+    def verify(self, documents: Sequence[OwnerDocument]) -> None:
+        """Compare documents with the final state if an owner that they depend on was planned after them."""
+        for document in documents:
+            if self.errors:
+                return
+            order = list(self.changes)
+            later = set(order[order.index(document.owner) + 1 :])
+            if document.depends_on(later.intersection(self.changing)):
+                self._verify(document)
+
+    def _verify(self, document: OwnerDocument) -> None:
+        change = self.changes[document.owner]
+        self.restart_timeout(self.staged)
+        try:
+            final = document.apply(self.staged, Record(), check=True)
+        except DOCUMENT_ERRORS as e:
+            self.errors[document.owner] = e
+            return
+
+        change.warnings = [warning for warning in change.warnings if warning not in change.peer_warnings]
+        change.warnings += final.peer_warnings
+        if final.outcome.changes and change.outcome.changes:
+            change.warnings.append(_UNSETTLED)
+        elif final.outcome.changes:
+            self._stage(document)
+
+
+def _rows_of_others(by_owner: Mapping[str, RowsByTable], owner: str) -> RowsByTable:
+    others = [rows for other, rows in by_owner.items() if other != owner]
+    return {table: set().union(*(rows[table] for rows in others)) for table in _EXCHANGED}
+
+
+def plan_in_any_order(new_plan: Callable[[], RepositoryPlan], documents: Sequence[OwnerDocument]) -> RepositoryPlan:
+    """Plan all documents. If that fails, start with the failed ones, whose addresses others may have chosen."""
+    plan = new_plan()
+    plan.add(documents)
+    plan.verify(documents)
+    if not plan.errors or not plan.changing:
+        return plan
+
+    reordered = new_plan()
+    reordered.add(sorted(documents, key=lambda document: document.owner not in plan.errors))
+    reordered.verify(documents)
+    return plan if reordered.errors else reordered

@@ -1,0 +1,104 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The options and the test of the `reachability` module, which the `apply` playbook also runs.
+
+Private to the northbound.ovn collection.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any, Optional
+
+from ansible.module_utils.basic import AnsibleModule
+
+from .._base.errors import InvalidValue
+from .._ovn.graph.names import INTERNET
+from .._ovn.slice.finder import IslandFinder
+from .._ovn.slice.island import Island
+from .._verify.reachability.ends import SENDERS, SERVICES
+from .._verify.reachability.islands import NamedIslands
+from .._verify.reachability.outcomes import Tools
+from .._verify.reachability.reachability import check
+from .._verify.trace.program import checked_states
+from .answer import ANSWER_SPEC, answer
+from .copy_change import EARLIER_SPEC
+from .sliced_site import SliceRequest
+
+LIST: dict[str, Any] = {"type": "list", "elements": "str"}
+END: dict[str, Any] = {**dict.fromkeys(SENDERS, LIST), INTERNET: {"type": "bool"}}
+EXPECTATION: dict[str, Any] = {
+    "name": {"type": "str"},
+    "expect": {"type": "str", "choices": ["allow", "deny"], "required": True},
+    "from": {"type": "dict", "required": True, "options": END},
+    "to": {"type": "dict", "required": True, "options": {**END, **dict.fromkeys(SERVICES, LIST)}},
+    "packets": {"type": "str", "choices": ["one", "any"], "default": "one"},
+    "protocol": {"type": "str", "choices": ["tcp", "udp", "sctp", "icmp", "ip"], "default": "icmp"},
+    "destination_ports": {"type": "list", "elements": "raw"},
+    "ip_version": {"type": "int", "choices": [4, 6]},
+    "gateway": {"type": "str"},
+    "source": {"type": "str"},
+    "source_mac": {"type": "str"},
+}
+MATRIX: dict[str, Any] = {
+    "expectations": {"type": "list", "elements": "dict", "required": True, "options": EXPECTATION},
+    "network": {"type": "str"},
+    "ct_state": {"type": "str", "default": "new"},
+    "ecmp_member": {"type": "int", "default": 1},
+    "junit": {"type": "path"},
+    "warn_simulated": {"type": "bool", "default": True},
+}
+EXPECTATIONS_SPEC = {**ANSWER_SPEC, **MATRIX, **EARLIER_SPEC}
+
+
+def verify_expectations(module: AnsibleModule) -> dict[str, Any]:
+    """Return the result of the `reachability` module."""
+    params = module.params
+    request = SliceRequest(partial(_named_islands, params))
+    result = answer(module, partial(_check_expectations, params), _obstacle(params), request)
+    failures = [entry for entry in result["checks"] if not entry["passed"]]
+    return {"changed": False, "total": len(result["checks"]), "failures": failures, **result}
+
+
+def spell_out(params: dict[str, Any]) -> None:
+    """Replace the word internet by its dictionary."""
+    given = params.get("expectations")
+    entries = given if isinstance(given, list) else [given]
+    for entry in entries:
+        for end in ("from", "to"):
+            if isinstance(entry, dict) and entry.get(end) == INTERNET:
+                entry[end] = {INTERNET: True}
+
+
+def _obstacle(params: dict[str, Any]) -> Optional[InvalidValue]:
+    """Return why real packets cannot answer the expectations; `None` if they can."""
+    for name, default in (("ct_state", "new"), ("ecmp_member", 1)):
+        if params[name] != default:
+            return InvalidValue(
+                option=name,
+                problem="packets always open new connections, and OVN selects the route",
+                remedy=f"omit {name}, or set answer_by to simulation",
+            )
+    return None
+
+
+def _named_islands(params: dict[str, Any], finder: IslandFinder, given_network: Optional[str]) -> set[Island]:
+    """Return the parts of the site that the expectations name."""
+    preferred = given_network if params["network"] is None else params["network"]
+    return NamedIslands(finder, preferred).of(params["expectations"])
+
+
+def _check_expectations(params: dict[str, Any], tools: Tools) -> dict[str, Any]:
+    """Return the result of each packet, and why real packets have not answered for all of them."""
+    (state,) = checked_states([params["ct_state"]])
+    if params["network"] is not None:
+        tools = tools._replace(network=params["network"])
+    checks, left_out, complaints = check(tools, params["expectations"], state, params["ecmp_member"])
+    simulated = [entry for entry in checks if entry["simulated_because"]]
+    because = None
+    if simulated:
+        because = f"{simulated[0]['title']}: {simulated[0]['simulated_because']}"
+        if len(simulated) > 1:
+            because += f" (and {len(simulated) - 1} more)"
+    return {"checks": checks, "left_out": left_out, "complaints": complaints, "simulated_because": because}

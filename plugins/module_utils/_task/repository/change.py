@@ -1,0 +1,149 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The step of the `repository_step` module that writes, tests the site, and rolls back after a failure.
+
+It runs on the central host as a whole, so that losing the control node does not prevent the rollback.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from contextlib import closing
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from ..._base.errors import OvsdbError
+from ..._manage.effects.ineffective import effect_warnings
+from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
+from ..._manage.topology.record import LONGEST, Record
+from ..._ovn.southbound.port_reasons import port_results
+from ..._ovn.southbound.ports import find_ports
+from ..._ovn.southbound.responsive import unresponsive_chassis, wait_for_others
+from ..._ovn.southbound.unconnected import unconnected
+from ..manage_document import result_of
+from ..module import southbound, warn
+from ..time_limit import WorkTooLong
+from .task import RepositoryTask
+
+_PATIENCE = 15  # seconds; a running chassis answers within one
+
+
+class SiteChange:
+    """One change of a site. An error leaves `run` only if nothing was written, or if it is `OutcomeUnknown`."""
+
+    def __init__(self, task: RepositoryTask) -> None:
+        self._task = task
+        self._params = task.params
+        self._southbound = partial(southbound, task.params)
+        self._is_confirmed = False
+        self._result: dict[str, Any] = {"unresponsive": []}
+
+    def run(self) -> dict[str, Any]:
+        """Return the result of the step."""
+        task = self._task
+        params = self._params
+        documents = task.documents(params["prune_limit"])
+        if params["wait"] == "hv":
+            patience = min(_PATIENCE, params["timeout"] / 2)
+            self._result["unresponsive"] = unresponsive_chassis(task.client, self._southbound, patience)
+        bound = [port["logical_port"] for port in self._bindings(params["ports"]) if port["chassis"]]
+
+        task.restart_timeout(task.client)
+        plan = task.write(documents, dict(zip(params["owners"], params["digests"])), params["comment"] or "")
+        self._result["backups"] = {owner: plan.changes[owner].record.backup_file for owner in plan.changing}
+        for change in plan.changes.values():
+            if not change.record.backup_file and change.outcome.changes:
+                warn(task.module, change.record.warnings)
+
+        if plan.changing and not self._works(plan, bound) and not params["undo"]:
+            self._roll_back(plan)
+        return {**self._result, "changed": bool(plan.changing), "confirmed": self._is_confirmed}
+
+    def _works(self, plan: RepositoryPlan, bound: list[str]) -> bool:
+        try:
+            self._wait_for_effect(plan)
+            self._is_confirmed = True
+            if not self._params["test"]:
+                return True
+            self._result["test"] = self._task.test()
+            # A test also passes for a port that no chassis has bound.
+            self._result["unbound"] = [port for port in self._bindings(bound) if not port["chassis"]]
+        except (Exception, WorkTooLong) as e:  # noqa: BLE001 - the rollback must follow any error
+            self._result["error"] = str(e) or repr(e)
+            return False
+        return not self._result["test"]["failures"] and not self._result["unbound"]
+
+    def _wait(self) -> int:
+        client = self._task.client
+        self._task.restart_timeout(client)
+        return wait_for_others(client, self._southbound, self._params["wait"], self._result["unresponsive"])
+
+    def _wait_for_effect(self, plan: RepositoryPlan) -> None:
+        level = self._params["wait"]
+        if level == "none":
+            return
+        target = self._wait()
+
+        rows: dict[str, set[str]] = defaultdict(set)
+        next_hops: set[str] = set()
+        for change in plan.changes.values():
+            next_hops.update(change.outcome.plans[-1].current.reported_next_hops)
+            for table, uuids in change.outcome.written.items():
+                rows[table] |= uuids
+        warn(self._task.module, effect_warnings(self._task.client, self._southbound, level, target, rows, next_hops))
+
+    def _bindings(self, ports: list[str]) -> list[dict[str, Any]]:
+        if not ports:
+            return []
+        with closing(self._task.southbound_of_tests()) as client:
+            view, missing = find_ports(client, ports)
+            return port_results(view, missing, unconnected(client, view))
+
+    def _roll_back(self, written: RepositoryPlan) -> None:
+        rollback: dict[str, Any] = {"restored": [], "overtaken": [], "confirmed": self._params["wait"] == "none"}
+        self._result["rollback"] = rollback
+        try:
+            self._restore(written, rollback)
+            # Whatever has delayed the change would delay the rollback too.
+            if rollback["restored"] and self._is_confirmed and not rollback["confirmed"]:
+                self._wait()
+                rollback["confirmed"] = True
+        except (OvsdbError, WorkTooLong) as e:
+            rollback["error"] = str(e)
+
+    def _restore(self, written: RepositoryPlan, rollback: dict[str, Any]) -> None:
+        """Restore the owners whose rows have not changed again.
+
+        The order leaves no gap: the comparison finds changes before it, and the digests reject later ones.
+        """
+        task = self._task
+        records = {owner: written.changes[owner].record for owner in written.changing}
+        changes = {owner: (record.id, Path(str(record.backup_file))) for owner, record in records.items()}
+        while changes:
+            task.restart_timeout(task.client)
+            backups = task.restoring(changes)
+            plan = plan_in_any_order(task.new_review, backups)
+            overtaken = list(self._later_changes(changes))
+            if not overtaken:
+                for error in plan.errors.values():
+                    raise error
+                comment = ": ".join(filter(None, ["Automatic rollback", self._params["comment"]]))
+                task.write(backups, plan.digests, comment[: LONGEST["comment"]])
+                rollback["restored"] = list(changes)
+                return
+            rollback["overtaken"] += overtaken
+            for later in overtaken:
+                del changes[later["owner"]]
+
+    def _later_changes(self, owners: Collection[str]) -> Iterator[dict[str, Any]]:
+        task = self._task
+        for document in task.documents("100%"):
+            if document.owner in owners:
+                task.restart_timeout(task.client)
+                change = document.apply(task.client, Record(), check=True)
+                if change.outcome.changes:
+                    result = result_of(task.module, change.outcome, change.record, document.owner)
+                    yield {**result, "owner": document.owner}

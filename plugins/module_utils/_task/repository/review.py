@@ -1,0 +1,101 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The steps of the `repository_step` module that only read."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ..._base.errors import NotFound, OvsdbError
+from ..._manage.repository.documents import OwnerChange
+from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
+from ..._manage.topology.backup_files import BackupFailed
+from ..._manage.topology.elsewhere import places
+from ..._manage.topology.foreign_rules import foreign_rules
+from ..._manage.topology.journal import time_of
+from ..._manage.topology.record import last_change
+from ..manage_document import result_of
+from .task import RepositoryTask
+
+Result = dict[str, Any]
+
+
+def compare(task: RepositoryTask) -> Result:
+    """Return the changes that the documents would make, and the rules of others that affect their ports."""
+    rules = foreign_rules(task.client, task.params["owners"], places(task.params["managed_elsewhere"] or ()))
+    plan = plan_in_any_order(task.new_review, task.documents("100%"))
+    return {**_described(task, plan), "foreign_rules": [rule._asdict() for rule in rules]}
+
+
+def review(task: RepositoryTask) -> Result:
+    """Plan the changes, compare them with the reviewed digests, and test them."""
+    plan = plan_in_any_order(task.new_review, task.documents(task.params["prune_limit"]))
+    if task.params["backup"]:
+        _check_backups(task, plan)
+    result = {**_described(task, plan), **_compared_digests(task, plan)}
+    if not task.params["test"] or result["errors"] or result["unreviewed"] or result["incomplete"]:
+        return result
+
+    try:
+        return {**result, "test": task.test(plan if plan.changing else None)}
+    except OvsdbError as e:
+        return {**result, "error": e.message}
+
+
+def _check_backups(task: RepositoryTask, plan: RepositoryPlan) -> None:
+    for owner in plan.changing:
+        try:
+            task.backups(owner).check_writable()
+        except BackupFailed as e:
+            plan.errors[owner] = e
+
+
+def _compared_digests(task: RepositoryTask, plan: RepositoryPlan) -> Result:
+    """Return the owners whose change nobody reviewed, and whether a reviewed change is neither planned nor written."""
+    if not task.params["digest"] or not plan.changing:
+        return {"unreviewed": [], "incomplete": False}
+
+    reviewed = set(task.params["digest"].split(","))
+    planned = {change.record.digest for change in plan.changes.values()}
+    written = {entry.get("digest") for entry in task.journal.entries().values()}
+    is_whole = set(task.params["directories"]) <= set(task.params["owners"])
+    return {
+        "unreviewed": [owner for owner in plan.changing if plan.digests[owner] not in reviewed],
+        "incomplete": is_whole and bool(reviewed - planned - written),
+    }
+
+
+def _described(task: RepositoryTask, plan: RepositoryPlan) -> Result:
+    errors = {**task.invalid, **plan.errors}
+    return {
+        "plans": [_owner_result(task, owner, change) for owner, change in plan.changes.items() if owner not in errors],
+        "errors": [{"owner": owner, "message": error.message} for owner, error in errors.items()],
+        "repository": task.repository,
+        "repositories": task.journal.repositories(),
+    }
+
+
+def _owner_result(task: RepositoryTask, owner: str, change: OwnerChange) -> Result:
+    header = f"network {owner}" if change.outcome.plans[-1].ownership.derived else f"topology of {owner}"
+    result = result_of(task.module, change.outcome, change.record, header)
+    return {**result, "owner": owner, "is_staged": change.is_staged, "advice": change.warnings}
+
+
+def find_backups(task: RepositoryTask) -> Result:
+    """Return the last change of each owner, and the reasons why this host cannot undo them."""
+    journal = task.journal
+    entries = journal.entries()
+    latest = {owner: entries.get(str(journal.latest(owner)), {}) for owner in journal.owners()}
+    changes = []
+    errors = []
+    for owner in task.params["owners"]:
+        if entry := latest.get(owner):
+            run = entry.get("run")
+            together = [other for other, its_entry in latest.items() if run and its_entry.get("run") == run]
+            changes.append({**entry, "time": time_of(str(journal.latest(owner))), "together": together or [owner]})
+        try:
+            last_change(journal, owner, task.backups(owner))
+        except NotFound as e:
+            errors.append({"owner": owner, "message": e.message})
+    return {"changes": changes, "errors": errors}

@@ -1,0 +1,174 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The documents, records and tests that the options of the `repository_step` module describe."""
+
+from __future__ import annotations
+
+import json
+import os
+import time
+from collections import defaultdict
+from collections.abc import Callable, Mapping, Sequence
+from copy import copy
+from dataclasses import replace
+from functools import cached_property, partial
+from pathlib import Path
+from typing import Any, Optional
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+
+from ..._base.errors import InvalidValue, OvsdbError
+from ..._base.ovsdb.client import Client
+from ..._manage.network.apply import Guards
+from ..._manage.network.chassis import ChassisNetworks
+from ..._manage.network.choices import AddressSpace, pinned_addresses
+from ..._manage.network.in_file import network_in
+from ..._manage.network.options import is_network
+from ..._manage.repository.documents import NetworkDocument, OwnerDocument, TopologyDocument
+from ..._manage.repository.names import repository_name
+from ..._manage.repository.plan import DOCUMENT_ERRORS, RepositoryPlan
+from ..._manage.repository.write import RepositoryWriter
+from ..._manage.topology.backup_files import Backups
+from ..._manage.topology.record import Record, last_change
+from ..copy_change import PlannedChange
+from ..document_file import read
+from ..manage_document import journal_of_site, summarize_network
+from ..manage_network import chassis_of_site
+from ..module import southbound_queries
+from ..time_limit import limit_work
+
+
+class RepositoryTask:
+    """One call of the module. `invalid` has the error of each document that cannot be read."""
+
+    def __init__(self, module: AnsibleModule, client: Client) -> None:
+        self.module = module
+        self.params: dict[str, Any] = module.params
+        self.client = client
+        self.journal = journal_of_site(client, self.params)
+        self.invalid: dict[str, OvsdbError] = {}
+        self.repository: Optional[str] = self.params["repository"]
+        if not self.repository and self.params["directories"]:
+            self.repository = repository_name(self.params["directories"], self.journal.repositories())
+        self._chassis: Optional[list[ChassisNetworks]] = None
+        self._reserved: dict[AddressSpace, set[int]] = defaultdict(set)
+
+    def restart_timeout(self, client: Client) -> None:
+        """Give the next document, test or wait the whole timeout."""
+        limit_work(self.params["timeout"])
+        client.deadline = time.monotonic() + self.params["timeout"]
+
+    def documents(self, prune_limit: Optional[str]) -> list[OwnerDocument]:
+        """Return the valid documents of the owners, or with `undo`, their backups."""
+        params = self.params
+        if params["undo"]:
+            latest = {owner: last_change(self.journal, owner, self.backups(owner)) for owner in params["owners"]}
+            return self.restoring(latest)
+
+        guards = Guards(prune_limit, params["managed_elsewhere"] or (), params["only_own"], reserved=self._reserved)
+        documents = []
+        for owner in params["owners"]:
+            self.restart_timeout(self.client)
+            try:
+                documents.append(self._document(owner, json.loads(params["documents"][owner]), guards))
+            except DOCUMENT_ERRORS as e:
+                self.invalid[owner] = e
+        return documents
+
+    def _document(self, owner: str, content: Any, guards: Guards) -> OwnerDocument:
+        if not is_network(content):
+            return TopologyDocument(owner, content, guards)
+
+        network = network_in(content)
+        for segment, addresses in pinned_addresses(network):
+            self._reserved[segment].update(addresses)
+        if self._chassis is None:
+            self._chassis = chassis_of_site(self.params, network)
+        return NetworkDocument(network, self._chassis, guards._replace(is_absent=content.get("state") == "absent"))
+
+    def restoring(self, changes: Mapping[str, tuple[str, Path]]) -> list[OwnerDocument]:
+        """Return the backups of some changes, newest first.
+
+        :param changes: the id and backup file of each owner's change.
+        """
+        guards = Guards("100%", self.params["managed_elsewhere"] or ())
+        documents: list[OwnerDocument] = []
+        for owner in sorted(changes, key=changes.__getitem__, reverse=True):
+            change, file = changes[owner]
+            self.backups(owner).check()
+            documents.append(TopologyDocument(owner, read(self.module, str(file)), guards, undone=change))
+        return documents
+
+    def backups(self, owner: str) -> Backups:
+        """Return the backups of an owner."""
+        return Backups(self.params["backup_dir"], owner, self.params["backup_keep"])
+
+    def new_review(self) -> RepositoryPlan:
+        """Return an empty plan that summarizes its changes, and writes no backups."""
+        return self._new_plan(lambda document: replace(self._record(document), summarize=summarize_network))
+
+    def write(self, documents: Sequence[OwnerDocument], digests: Mapping[str, str], comment: str) -> RepositoryPlan:
+        """Back up the owners and write their changes, or fail if a change has another digest."""
+        run = os.urandom(8).hex()
+
+        def new_record(document: OwnerDocument) -> Record:
+            # Old backups must stay until the transaction is committed.
+            backups = Backups(self.params["backup_dir"], document.owner, keep=0)
+            is_required = self.params["backup"] and not document.undone
+            return replace(
+                self._record(document), comment=comment, run=run, backups=backups, requires_backup=is_required
+            )
+
+        plan = RepositoryWriter(self.client, partial(self._new_plan, new_record), documents, digests).write()
+        for owner, change in plan.changes.items():
+            if change.record.backup_file:
+                self.backups(owner).remove_old(Path(change.record.backup_file))
+        return plan
+
+    def _new_plan(self, new_record: Callable[[OwnerDocument], Record]) -> RepositoryPlan:
+        return RepositoryPlan(self.client, new_record, self.restart_timeout)
+
+    def _record(self, document: OwnerDocument) -> Record:
+        return Record(
+            task=f"ansible northbound.ovn.{'undo' if document.undone else 'apply'} of {document.owner}",
+            user=self.params["user"] or "",
+            comment=self.params["comment"] or "",
+            repository=None if document.undone else self.repository,
+            undone=document.undone,
+        )
+
+    def test(self, plan: Optional[RepositoryPlan] = None) -> dict[str, Any]:
+        """Test the expectations on the site, or in a sandbox that has the planned changes."""
+        from ..expectations import verify_expectations
+
+        tester = copy(self.module)
+        tester.params = dict(self._test_options)
+        if plan:
+            tester.params["with"] = PlannedChange(plan.staged.writes)
+        self.restart_timeout(self.client)
+        result = verify_expectations(tester)
+
+        needed: set[str] = set()
+        for check in result["checks"]:
+            if check["expect"] == "allow":
+                needed.update(filter(None, [check["sent_by"], *check["delivered_to"]]))
+        return {
+            "ports": sorted(needed),
+            **{key: result[key] for key in ("failures", "answered_by", "simulated_because")},
+        }
+
+    def southbound_of_tests(self) -> Client:
+        """Return a client of the Southbound that the tests read."""
+        return southbound_queries(self._test_options)
+
+    @cached_property
+    def _test_options(self) -> dict[str, Any]:
+        from ..expectations import EXPECTATIONS_SPEC, spell_out
+
+        spell_out(self.params["test"])
+        validation = ArgumentSpecValidator(EXPECTATIONS_SPEC).validate(self.params["test"])
+        if validation.error_messages:
+            raise InvalidValue("; ".join(validation.error_messages), option="ovn_expectations")
+        return {**validation.validated_parameters, "warn_simulated": False}

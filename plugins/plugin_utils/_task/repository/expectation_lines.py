@@ -1,0 +1,58 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The lines about the expectations in the answer of the apply playbook."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Optional
+
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command
+
+from .site import Result
+
+_MOST_FAILURES = 5
+
+
+def first(failures: Sequence[str]) -> list[str]:
+    """Return the first lines of many."""
+    if len(failures) <= _MOST_FAILURES:
+        return list(failures)
+    return [*failures[:_MOST_FAILURES], f"and {len(failures) - _MOST_FAILURES} more"]
+
+
+def tested_lines(result: Optional[Result], expectations: int) -> list[str]:
+    """Return what a test that has passed rests on."""
+    if result is None:
+        return ["Nothing was tested: ovn_expectations is empty."]
+    if result["answered_by"] == "packets" and not result["simulated_because"]:
+        return [f"Expectations met: {expectations}, with real packets in a copy of the network."]
+    if not result["simulated_because"]:
+        return [f"Expectations met: {expectations}, in a simulation."]
+    return [
+        f"Expectations met: {expectations}, in a simulation, which does not detect lost replies.",
+        f"Why not with real packets: {result['simulated_because']}",
+    ]
+
+
+def unmet_lines(result: Result, expectations: int) -> list[str]:
+    """Return one line for each expectation that is not met, with its first packet."""
+    by_expectation: dict[int, list[Result]] = {}
+    for failure in result["failures"]:
+        by_expectation.setdefault(failure["expectation"], []).append(failure)
+    lines = []
+    for failure, *others in by_expectation.values():
+        line = " ".join(f"{failure['name']}: {failure['summary']}".splitlines())
+        if others:
+            line += f" ({len(others) + 1} connections fail; -v lists them)"
+        lines.append(line)
+    return [f"{len(by_expectation)} of {expectations} expectations were not met.", *first(lines)]
+
+
+def explain_lines(failures: Sequence[Result], expectations: Sequence[Result]) -> list[str]:
+    """Return the command that examines a failed connection on the site."""
+    from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import next_step
+
+    from_own_address = [failure for failure in failures if not expectations[failure["expectation"]].get("source")]
+    return next_step(from_own_address, playbook_command("explain"))
