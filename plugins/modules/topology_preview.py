@@ -95,8 +95,8 @@ options:
     choices: [opened, closed, moved, unknown]
     default: []
   expected:
-    description: Connections that O(fail_on) accepts. Each value that is set must contain that of the connection. V(web)
-      also means V(group web).
+    description: Connections that O(fail_on) accepts. Together, the entries must cover every sender, receiver and port
+      of a change. An omitted key accepts anything. V(web) also means V(group web).
     type: list
     elements: dict
     default: []
@@ -261,9 +261,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.expected import (
-    neighbor_labels,
-    unexpected,
-    with_labels,
+    ExpectedChanges,
+    service_of,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.text import markdown, summary
 
@@ -302,6 +301,8 @@ def main() -> None:
     def work() -> dict[str, Any]:
         if params["limit"] < 1:
             raise InvalidValue(f"{params['limit']} must be at least 1", option="limit")
+        for entry in params["expected"]:
+            service_of(entry)  # reject a mistake before any daemon starts
         document = read(module, params["src"]) if params["src"] else params["document"]
         change = CopyChange("src" if params["src"] else "document", document, params, checked_matches(params))
         changes, networks = compare_copies(module, change, deadline)
@@ -312,8 +313,8 @@ def main() -> None:
         left_out = sum(changes.left_out.values())
         shown = {"summary": summary(changes.rows), "markdown": markdown(changes.rows, left_out)}
         result = {"changed": False, **changes.rows, "left_out": left_out, **shown}
-        expected = [with_labels(entry, networks, change.network) for entry in params["expected"]]
-        refused = unexpected(changes.rows, params["fail_on"], expected, neighbor_labels(networks, change.network))
+        expected = ExpectedChanges(params["expected"], networks, change.network)
+        refused = expected.unexpected(changes.rows, params["fail_on"])
         # What the limit has left out is not confirmed.
         is_unconfirmed = left_out and "unknown" in params["fail_on"]
         if is_unconfirmed or any(rows or changes.left_out[kind] for kind, rows in refused.items()):

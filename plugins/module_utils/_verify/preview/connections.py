@@ -12,6 +12,7 @@ from typing import NamedTuple
 from ..proof.bdd import ALL, NOTHING, Range, Sets
 from ..proof.conditions import PortNumbers
 from ..proof.header import IN, PACKET, bits_of, row, stored
+from ..proof.model import OUTSIDE
 from ..proof.question import CLIENT_PORT, RECEIVER
 from .affected import Affected
 from .affected_packets import Relevant
@@ -59,6 +60,7 @@ class PacketComparison:
         self.sets = Sets()
         self._ports = PortNumbers(sorted({*before.model.ports, *after.model.ports}))
         models = (before.model, after.model)
+        self._outside = {name for model in models for name, port in model.ports.items() if port.type in OUTSIDE}
         relevant = Relevant(ports.rules, models, self.sets, self._ports, version)
         self._alike = equivalent_senders(models, ports.senders, relevant, version)
         senders = self.sets.rows(row(stored(IN), self._ports.number(name)) for name in self._alike)
@@ -83,6 +85,15 @@ class PacketComparison:
     def closed(self) -> list[PortConnection]:
         """Return the connections that are only possible in the first network."""
         return self._only(self.before, self.after)
+
+    def to_listener(self, address: str, protocol: str, port: int) -> list[PortConnection]:
+        """Return the connections to an address and port that are possible in both networks."""
+        sets = self.sets
+        number = next(number for number, name in _PROTOCOLS.items() if name == protocol)
+        service = sets.where({**row(stored("ip.proto"), number), **row(stored("l4.dst"), port)})
+        in_both = sets.both(sets.both(service, self.before.possible), self.after.possible)
+        packets = self.after.with_address("dst", [address], sets.without(in_both, self.ignored))
+        return self._joined(self._connections(packets))
 
     def _only(self, here: NetworkArrivals, there: NetworkArrivals) -> list[PortConnection]:
         """Return the connections that one network has, and the other has not, or only under an assumption."""
@@ -173,6 +184,8 @@ class PacketComparison:
             return group
         senders = frozenset[str]().union(*(connection.senders for connection in group))
         receivers = frozenset[str]().union(*(connection.receivers for connection in group))
+        if senders & receivers & self._outside:  # different rules decide about the two directions
+            return group
         for connection in group:
             if len(connection.receivers) == 1 and connection.senders != senders - connection.receivers:
                 return group

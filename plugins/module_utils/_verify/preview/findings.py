@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from itertools import chain, islice
 from typing import Any, NamedTuple, Optional
@@ -14,6 +14,7 @@ from typing import Any, NamedTuple, Optional
 from ..._base.addresses import ips_of
 from ..._base.ovsdb.client import Select
 from ..copy.site import CompiledSite
+from ..proof.bdd import NOTHING
 from ..proof.effects import backends
 from ..proof.model import OUTSIDE, Model
 from ..proof.question import IsolationQuestion, many_frames
@@ -30,6 +31,7 @@ from .owners import Owners
 from .packets import Packets, Sample
 from .snat_changes import Move, moves
 from .virtual_ports import as_claimed, read_virtual_ports
+from .wiring import Wiring, moved_localnets, read_wiring, redirected_listeners
 
 Row = dict[str, Any]
 OPENED = "opened"
@@ -50,11 +52,16 @@ class CompiledNetwork(NamedTuple):
     owners: Owners
     labels: Labels
     witness: Witness
+    wiring: Wiring
 
     @property
     def workload_ports(self) -> frozenset[str]:
         """The ports that can send and receive."""
         return frozenset(name for name, port in self.model.ports.items() if port.type in ("", "localport"))
+
+    def ports_of(self, labels: Collection[str]) -> set[str]:
+        """Return the ports that some labels stand for."""
+        return self.labels.ports_of(labels, self.workload_ports)
 
     def ends(self, connection: PortConnection | Move) -> Row:
         """Return the names of the senders and receivers of a connection."""
@@ -131,6 +138,7 @@ class ConnectionChanges:
         moved: list[tuple[IsolationQuestion, Move]] = []
         ports = affected(before.model, after.model)
         addresses = before.addresses | after.addresses
+        self._note_moved_switches(before, after)
         with many_frames():
             for version in (4, 6):
                 comparison = PacketComparison(before.owners, after.owners, ports, addresses, version, deadline)
@@ -138,6 +146,7 @@ class ConnectionChanges:
                 changed += _opened_and_closed(comparison)
                 moved += [(comparison.after, move) for move in moves(comparison)]
                 self._note_obstacles([*comparison.before.obstacles, *comparison.after.obstacles])
+                self._note_redirections(comparison, before, after)
                 comparison.sets.settle()
             self._confirm(sorted(_joined(changed), key=self._importance), moved, limit, packets)
 
@@ -176,6 +185,28 @@ class ConnectionChanges:
             connection.protocol,
             connection.ports,
         )
+
+    def _note_redirections(self, comparison: PacketComparison, before: CompiledNetwork, after: CompiledNetwork) -> None:
+        """List the connections that still arrive, but at another port."""
+        for listener, text in redirected_listeners(before.wiring, after.wiring):
+            for connection in comparison.to_listener(listener.address, listener.protocol, listener.port):
+                self._note_rewiring(after, connection, text)
+
+    def _note_moved_switches(self, before: CompiledNetwork, after: CompiledNetwork) -> None:
+        """List the ports that lead to other hosts than before."""
+        for name, text in moved_localnets(before.wiring, after.wiring):
+            localnet = frozenset([name])
+            workloads = after.workload_ports
+            if name in after.model.ports:
+                switch = after.model.ports[name].datapath
+                on_switch = frozenset(port for port in workloads if after.model.ports[port].datapath == switch)
+                workloads = on_switch or workloads
+            self._note_rewiring(after, PortConnection(localnet, workloads, "ip", (), NOTHING), text)
+            self._note_rewiring(after, PortConnection(workloads, localnet, "ip", (), NOTHING), text)
+
+    def _note_rewiring(self, after: CompiledNetwork, connection: PortConnection, text: str) -> None:
+        row = {"protocol": connection.protocol, "ports": list(connection.ports), "ip_version": None, "neighbors": []}
+        self.rows[UNKNOWN].append({**after.ends(connection), **row, "may_be": [OPENED, CLOSED], "reason": text})
 
     def _note_obstacles(self, flows: Iterable[Any]) -> None:
         for actions in dict.fromkeys(flow.actions for flow in flows):
@@ -289,4 +320,6 @@ def compiled(site: CompiledSite, witness: Witness) -> CompiledNetwork:
         for row in balancers:
             for vip in to_native(row["vips"]):
                 addresses.update(address for address, _port in backends(vip))
-        return CompiledNetwork(model, addresses, Owners(model, virtual_ports), Labels(northbound), witness)
+        return CompiledNetwork(
+            model, addresses, Owners(model, virtual_ports), Labels(northbound), witness, read_wiring(northbound)
+        )

@@ -41,7 +41,7 @@ class Labels:
         self._networks = {label: names.network_of_port(port) for port, label in names.of_ports.items()}
         self._consents = consents_of(native_rows(northbound, _ROUTER_PORTS)[0])
         self._groups: list[_PortGroup] = []
-        self._internal_groups: dict[str, frozenset[str]] = {}  # never shown, but `expected` can name them
+        self._members: dict[str, set[str]] = {}  # by label, including groups that are never shown
         for kind in _PREFIXES:
             for row in names.rows(kind):
                 label = row["name"]
@@ -52,9 +52,9 @@ class Labels:
                     short_name = row["external_ids"][kind.mark]
                     self._add_aliases(label, [row["name"], short_name, f"{network}/{short_name}"])
                 members = frozenset(ports[uuid] for uuid in row["ports"] if uuid in ports)
-                if kind is GROUP and network in networks and internal_group_of(network, label):
-                    self._internal_groups[label] = members
-                elif label and len(members) > 1:
+                self._members.setdefault(label, set()).update(members)
+                is_internal = kind is GROUP and network in networks and internal_group_of(network, label)
+                if label and not is_internal and len(members) > 1:
                     self._groups.append(_PortGroup(label, members))
         self._groups.sort(key=lambda group: -len(group.members))
 
@@ -63,7 +63,7 @@ class Labels:
             self._aliases.setdefault(alias, set()).add(label)
 
     def meant_by(self, name: str, network: Optional[str]) -> set[str]:
-        """Return the labels that a name in the option `expected` stands for.
+        """Return the labels that a name in `expected` stands for. A group takes precedence over a subnet.
 
         :param network: the one that changes. Its short names keep working if another network has them too.
         """
@@ -71,21 +71,20 @@ class Labels:
         if network:
             prefix, space, short_name = name.rpartition(" ")
             labels.add(f"{prefix}{space}{network}/{short_name}")
-        return labels
 
-    def covered_with_internal_groups(self, labels: Collection[str], known: frozenset[str]) -> set[str]:
-        """Return the labels of all ports and groups that some labels cover, if one of them is an internal group.
+        existing = {label for label in labels if label in self._networks}
+        if any(self._networks[label] == network for label in existing):
+            existing = {label for label in existing if self._networks[label] == network}
+        narrowest = {label for label in existing if not label.startswith(f"{_PREFIXES[SUBNET]} ")} or existing
+        return {label for label in labels if label in narrowest or label not in self._networks}
 
-        :param known: the ports that can send and receive.
-        """
-        if self._internal_groups.keys().isdisjoint(labels):
-            return set()
-        ports = {port for port in known if self._ports.get(port, port) in labels}
-        for label, members in [*self._internal_groups.items(), *self._groups]:
-            if label in labels:
-                ports |= members & known
-        groups = {label for label, members in self._groups if members & known and members & known <= ports}
-        return groups | {self._ports.get(port, port) for port in ports}
+    def ports_of(self, labels: Collection[str], known: frozenset[str]) -> set[str]:
+        """Return the ports that some labels stand for. `known` has those that can be members, as in `of`."""
+        ports = {port for port, label in self._ports.items() if label in labels}
+        for label in labels:
+            ports |= self._members.get(label, set()) & known
+        unlabeled = set(labels).difference(self._ports, self._ports.values())
+        return ports | {name for name in unlabeled if name in known or name not in self._members}
 
     def of_neighbors(self, network: str) -> set[str]:
         """Return the labels in all other networks, except in the peers of one."""
