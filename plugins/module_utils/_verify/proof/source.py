@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
+from functools import cached_property
 
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.match.lexer import NUMBER, NumberToken, tokens
@@ -14,6 +15,7 @@ from ..._ovn.southbound.read import Row, native_rows, where
 from ..._ovn.southbound.vxlan import uses_vxlan
 from .model import DatapathPort, LogicalFlow, Model, datapaths_between, ends
 from .translated_acls import TAG, is_uncertain
+from .unicast_hops import ports_with_multicast_neighbors
 
 _PORTS = Select("Port_Binding", (), ("_uuid", "logical_port", "type", "datapath", "options", "port_security", "mac"))
 _GROUPS = Select("Port_Group", (), ("name", "ports"))
@@ -63,6 +65,11 @@ class FlowSource:
         self._has_vxlan = uses_vxlan(client)
         self._flows: dict[str, Row] = {}
         self._read: set[str] = set()  # datapaths whose logical flows are known
+
+    @cached_property
+    def multicast_hops(self) -> set[str]:
+        """The router ports that know a next hop with a multicast MAC address."""
+        return ports_with_multicast_neighbors(self._client)
 
     def everything(self) -> Model:
         """Return what decides about all packets."""

@@ -21,6 +21,7 @@ from ..proof.model import OUTSIDE, LogicalFlow, Model
 from ..proof.question import Example, IsolationQuestion, many_frames
 from ..proof.source import FlowSource
 from ..proof.translated_acls import REASON, TAG
+from ..proof.unicast_hops import with_unicast_hops
 from ..trace.packet import Described
 from ..trace.parse import Output
 from ..trace.program import TraceFailed
@@ -133,7 +134,7 @@ def _prove(source: FlowSource, ends: Ends, tracer: Tracer, entry: Row, number: i
     versions = [entry["ip_version"]] if entry.get("ip_version") else [4, 6]
     mirrors = {port: sink for port, sink in ends.network.mirrors.items() if sink in receivers}
     receivers |= mirrors.keys()
-    model = _placed(source.model(senders, receivers), tracer)
+    model = _placed(with_unicast_hops(source.model(senders, receivers), source.multicast_hops), tracer)
 
     for version in versions:
         try:

@@ -12,12 +12,14 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.graph.ports import Network
+from ..._ovn.graph.routers import Routers
 from ..._ovn.southbound.read import native_rows
 from ..copy.learned_routes import can_learn
 from ..trace import report
+from ..trace.packet import Packet
 from ..trace.parse import FlowKey, Step
 from ..trace.rows import hints, rows_of
-from ..trace.verdict import DELIVERED, DROPPED, REJECTED, UNKNOWN, DropKind, Verdict, drop_kind, drop_reason
+from ..trace.verdict import DELIVERED, DROPPED, REJECTED, UNKNOWN, UNRESOLVED, DropKind, Verdict, drop_kind, drop_reason
 from .outcomes import Outcome
 from .peers import reason_of_policy
 from .rule import STOPPED
@@ -84,6 +86,22 @@ class Explainer:
         if not reason:
             return outcome
         return replace(outcome, verdict=Verdict(UNKNOWN, [], last, reason), seen=None)
+
+    def allow_for_other_routers(self, outcome: Outcome, packet: Optional[Packet]) -> Outcome:
+        """Return an outcome, or `unknown` if the simulation ends before the router that has the destination."""
+        verdict = outcome.verdict
+        if outcome.seen or packet is None or verdict.verdict != UNRESOLVED or self._network.northbound is None:
+            return outcome
+        passed = {step.datapath for step in outcome.path if not step.generated}
+        serving = [router for router in self._routers if router.serves(packet.destination)]
+        if not serving or any(router.datapath in passed for router in serving):
+            return outcome
+        reason = f"the simulation cannot follow the packet into the router {serving[0].name}, which has its destination"
+        return replace(outcome, verdict=Verdict(UNKNOWN, [], verdict.step, reason))
+
+    @cached_property
+    def _routers(self) -> Routers:
+        return Routers(self._network)
 
     def _unknown_to_databases(self, last: Step) -> str:
         has_no_route = last.stage == "lr_in_ip_routing" and not last.priority

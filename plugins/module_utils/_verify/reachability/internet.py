@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
-from itertools import chain
+from itertools import chain, islice, product
 from typing import NamedTuple, Optional, Union
 
 from ..._base.addresses import host, is_address, parse_entry, split_endpoint
@@ -182,7 +182,7 @@ class Internet:
     def shared_addresses(self, port: Row) -> list[str]:
         """Return the further addresses that a workload may take, as for VRRP.
 
-        These are the addresses of its port security, and translated ones that no port has.
+        These are the addresses of its port security, one of each range there, and translated ones that no port has.
         """
         listed = {address.ip for address in self._network.addresses(port) if address.ip}
         rules = map(parse_entry, self._security.get(port["logical_port"], ()))
@@ -196,7 +196,23 @@ class Internet:
         shared = [ip.address for ip in permitted if not ip.is_subnet]
         if subnets:
             shared += self._translated_without_port(routers, subnets)
+        if permitted:
+            shared += self._unused_addresses(subnets, _subnets_around(routers, listed), routers)
         return [ip for ip in dict.fromkeys(shared) if ip not in listed]
+
+    def _unused_addresses(
+        self, ranges: list[IpNetwork], subnets: list[IpNetwork], routers: list[Router]
+    ) -> Iterator[str]:
+        """Yield an address that nothing else has, for each range in the port's subnets."""
+        gateways = {address.ip for router in routers for address in _router_addresses(router)}
+        for permitted, subnet in product(ranges, subnets):
+            if permitted.overlaps(subnet):
+                common = max(permitted, subnet, key=lambda network: network.prefixlen)
+                free = (ip for ip in map(str, common.hosts()) if ip not in gateways and not self._is_used(ip, routers))
+                yield from islice(free, 1)
+
+    def _is_used(self, ip: str, routers: list[Router]) -> bool:
+        return bool(self._network.with_address(ip)) or any(router.serves(ip) for router in routers)
 
     def _translated_without_port(self, routers: list[Router], subnets: list[IpNetwork]) -> Iterator[str]:
         """Yield the addresses in some subnets to which routers translate, and which no port has."""

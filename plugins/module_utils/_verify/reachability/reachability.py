@@ -13,7 +13,7 @@ from ..._base.addresses import host
 from ..._ovn.graph.ports import Network
 from ..proof.source import FlowSource
 from ..trace.addressing import Request
-from ..trace.causes import UnclaimedVirtualAddress
+from ..trace.causes import BalancerBeyondSwitch, UnclaimedVirtualAddress
 from ..trace.packet import Packet
 from ..trace.rows import rows_met
 from ..trace.verdict import ANSWERED, DELIVERED, DROPPED, UNKNOWN, UNRESOLVED, Verdict
@@ -124,6 +124,7 @@ def _result(
     """Return the outcome that tells most about a packet, and whether all of its paths meet the expectation."""
     with named(entry):
         outcomes = [*map(explainer.allow_for_learning, _outcomes(network, simulation, seen))]
+    outcomes = [explainer.allow_for_other_routers(outcome, simulation.packet) for outcome in outcomes]
     if entry.backends:
         to_target = [outcome for outcome in outcomes if not outcome.backend or host(outcome.backend) in entry.backends]
         outcomes = to_target or outcomes
@@ -133,10 +134,10 @@ def _result(
 
 
 def _outcomes(network: Network, simulation: Simulation, seen: Sequence[Observation]) -> list[Outcome]:
-    """Return the outcome of each path. A virtual port that waits for its parent is no mistake of the task."""
+    """Return the outcome of each path. A destination that the simulation cannot find is no mistake of the task."""
     try:
         return combine(network, simulation, seen)
-    except UnclaimedVirtualAddress as e:
+    except (UnclaimedVirtualAddress, BalancerBeyondSwitch) as e:
         return [Outcome(Verdict(UNKNOWN, reason=e.problem))]
 
 

@@ -20,6 +20,7 @@ from ..._ovn.graph.dhcp import ON_LINK, next_hop
 from ..._ovn.graph.ports import Address, Network, Row, addresses, is_address, is_mac, link_local
 from ..._ovn.graph.routers import is_gateway
 from .causes import (
+    BalancerBeyondSwitch,
     NoCommonIpVersion,
     NoRouterOnSwitch,
     NoSourceAddress,
@@ -429,6 +430,9 @@ def _asked(network: Network, switch: str, packet: Packet, neighbor: Neighbor) ->
         if row["type"] == "virtual" and row["options"].get("virtual-ip") == destination:
             raise UnclaimedVirtualAddress(_without_parent(row), option="to", table="Port_Binding", object=destination)
     balancer = unannounced(network.northbound, destination)
+    if balancer and not network.routers(switch) and any(row["type"] == "localnet" for row in network.members(switch)):
+        problem = f"the simulation cannot follow packets through a physical network to the load balancer {destination}"
+        raise BalancerBeyondSwitch(problem, option="to", remedy="set answer_by to packets", object=destination)
     if balancer:
         raise UnannouncedBalancer(balancer, option="to", table="Load_Balancer", object=destination)
     return answer

@@ -54,6 +54,10 @@ class UnannouncedBalancer(NotFound):
     """The destination belongs to a load balancer, but nothing answers requests for its MAC address."""
 
 
+class BalancerBeyondSwitch(NotFound):
+    """The destination belongs to a load balancer whose router may answer through a physical network."""
+
+
 def unannounced(northbound: Optional[Client], address: str) -> str:
     """Return why the network does not answer for the address of a load balancer; empty if none has it."""
     if northbound is None:

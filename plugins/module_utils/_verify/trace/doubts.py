@@ -8,10 +8,12 @@ from __future__ import annotations
 import re
 from typing import Optional
 
+from .balancers import list_of
 from .parse import Step
-from .verdict import DROPPED, REJECTED, UNKNOWN, Verdict, translated
+from .verdict import DELIVERED, DROPPED, REJECTED, UNKNOWN, Verdict, translated
 
 PORT_RANGE = re.compile(r"ct_dnat(?:_in_czone)?\([^,)]+, ?(\d+)(?:-(\d+))?\)")  # external_port_range
+_STATELESS = "reg0[16] = 1;"
 _NEW_PORT = re.compile(r"(?:tcp|udp|sctp)\.dst = \d+;")
 
 
@@ -35,6 +37,9 @@ def doubted(verdict: Verdict, path: list[Step], states: list[str]) -> Verdict:
         if unsnat:
             reason = "only connection tracking knows to which host the reply to a connection with SNAT returns"
             return Verdict(UNKNOWN, [], unsnat, reason)
+    if verdict.verdict == DELIVERED and (balancing := _balanced_while_stateless(steps)):
+        reason = "a stateless rule keeps the packet from connection tracking, which the load balancer needs"
+        return Verdict(UNKNOWN, [], balancing, reason)
     if verdict.verdict in (DROPPED, REJECTED):
         for step in steps:
             ports = port_range(step)
@@ -44,6 +49,16 @@ def doubted(verdict: Verdict, path: list[Step], states: list[str]) -> Verdict:
                 )
                 return Verdict(UNKNOWN, [], step, reason)
     return verdict
+
+
+def _balanced_while_stateless(steps: list[Step]) -> Optional[Step]:
+    """Return the step that balances a packet with connection tracking, after a stateless ACL has matched it."""
+    is_stateless = False
+    for step in steps:
+        is_stateless |= step.stage == "ls_in_pre_acl" and _STATELESS in step.actions
+        if is_stateless and any(map(list_of, step.actions)):
+            return step
+    return None
 
 
 def _is_reply(state: str) -> bool:
