@@ -29,6 +29,7 @@
               settings: "{{ __ovn_shared_settings | combine(__ovn_settings) }}"
           vars:
             __ovn_settings:
+              ovn_protect_running: "{{ ovn_protect_running | default(false) }}"
               ovn_undo_wait: "{{ __ovn_wait }}"
               ovn_undo_timeout: "{{ __ovn_timeout }}"
               ovn_undo_digest: "{{ ovn_undo_digest | default(false, awx_job_id is defined) }}" # a survey passes no answer as an empty variable
@@ -88,6 +89,8 @@
               digest: "{{ ovn_undo_digest | default('', true) }}"
               wait: "{{ __ovn_wait }}"
               comment: "{{ ovn_undo_comment | default('', true) }}"
+              protect_running: "{{ ovn_protect_running | default(false) }}"
+              allow_interruptions: "{{ ovn_allow_interruptions | default([], true) }}"
               changes: "{{ __ovn_undo.changes }}"
             defaults:
               topology: "{{ __ovn_topology | combine({'timeout': __ovn_timeout}) }}"

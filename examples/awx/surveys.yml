@@ -7,6 +7,7 @@ surveys:
   apply:
     - {variable: ovn_owner, question_name: "Owners, separated by commas, if not all", type: text, required: false}
     - {variable: ovn_apply_digest, question_name: Digest of the reviewed change, type: text, required: false}
+    - {variable: ovn_allow_interruptions, question_name: Running workloads that may be interrupted, type: text, required: false}
     - {variable: ovn_apply_comment, question_name: Comment for the history, type: text, required: false}
     - {variable: ovn_apply_prune_limit, question_name: Maximum number or percentage of rows to remove, type: text, required: false, min: 1}
   backup:
@@ -101,6 +102,7 @@ surveys:
   undo:
     - {variable: ovn_owner, question_name: Owner whose last change to roll back, type: text, required: true, min: 1}
     - {variable: ovn_undo_digest, question_name: Digest of the reviewed rollback, type: text, required: false}
+    - {variable: ovn_allow_interruptions, question_name: Running workloads that may be interrupted, type: text, required: false}
     - {variable: ovn_undo_comment, question_name: Comment for the history, type: text, required: false}
   undrain_chassis:
     - {variable: ovn_host, question_name: Chassis to return to service, type: text, required: true, min: 1}

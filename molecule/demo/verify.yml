@@ -36,5 +36,5 @@
           - lab_sent | int - lab_received | int <= 10
         fail_msg: "{{ lab_received }} of {{ lab_sent }} pings were answered"
       vars:
-        lab_sent: "{{ lab_tutorial.stdout | regex_findall('([0-9]+) packets transmitted') | last }}"
-        lab_received: "{{ lab_tutorial.stdout | regex_findall('transmitted, ([0-9]+) received') | last }}"
+        lab_sent: "{{ lab_tutorial.stdout | regex_findall('([0-9]+) packets transmitted') | map('int') | max }}"
+        lab_received: "{{ lab_tutorial.stdout | regex_findall('transmitted, ([0-9]+) received') | map('int') | max }}"

@@ -30,6 +30,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.si
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.slips import hidden_approval, near_misses
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.undo import UndoSettings, undo
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.uplink_probes import probes
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.screen import is_read_by_people
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.summary_first import show_summary
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import make_printable
@@ -39,6 +40,7 @@ SPEC = {
     "given": {"type": "dict", "required": True},
     "content": {"type": "dict", "default": {}},
     "defaults": {"type": "dict", "default": {}},
+    "probed": {"type": "dict"},
 }
 _LOST = (
     "The connection to {host} was lost. A change is written for all owners or for none. "
@@ -108,18 +110,27 @@ class ActionModule(ActionBase):
             self.add_warning(note)
 
         unmet = []
+        pending: Result = {}
         if options["step"] == "drift":
             answer = find_drift(site, **given)
         elif options["step"] == "undo":
             answer = undo(site, UndoSettings(check=check, **given))
+        elif options["probed"]:
+            answer = ApplyRun(site, ApplySettings(check=check, **given)).answer_after_probes(**options["probed"])
         else:
             run = ApplyRun(site, ApplySettings(check=check, **given))
             answer = run.answer()
             unmet = [f"{failure['name']}: {failure['summary']}" for failure in run.failures]
+            pending = run.pending
+
+        notes = [note for note in content["notes"] if note not in answer.lines]
+        hosts = self._variables["groups"].get("ovn_chassis", [])
 
         return {
-            **make_printable({**answer._asdict(), "lines": [*answer.lines, *content["notes"]], "unmet": unmet}),
+            **make_printable({**answer._asdict(), "lines": [*answer.lines, *notes], "unmet": unmet}),
             "changed": answer.changed or bool(self._diffs),  # Ansible shows only the diff of a change
+            "pending": pending,
+            "probes": list(probes(pending.get("uplinks", ()), hosts, self._variables["hostvars"])),
             "diff": self._diffs,
             "warnings": self._warnings,
         }

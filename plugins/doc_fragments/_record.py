@@ -51,6 +51,18 @@ options:
       - The task can still add ports and their ACLs to other switches, and any rows to those without an owner.
     type: bool
     default: false
+  protect_running:
+    description:
+      - Fail before anything is written if the change interrupts a running workload, also in check mode. Without this
+        option, the task only warns.
+      - It applies to network definitions and their rollbacks, not to topology documents.
+    type: bool
+    default: false
+  allow_interruptions:
+    description: The workloads that O(protect_running) lets the task interrupt, by their old names, or V(all).
+    type: list
+    elements: str
+    default: []
   repository:
     description:
       - Name of the repository that has the owner's document. The playbook C(apply) sets it, so that C(drift) finds an

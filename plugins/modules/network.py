@@ -190,6 +190,7 @@ options:
       - The C(addresses) result of an earlier run. Entries that are missing in the Northbound get these addresses again.
       - "C(uplink): The router's addresses."
       - "C(subnets): The source address of each subnet's health checks."
+      - "C(gateways): The gateways that subnets have kept while they grew."
       - "C(workloads): Each workload's MAC address and IP addresses."
       - "C(floating_ips): Each workload's floating IPs."
       - "C(load_balancers): Each load balancer's addresses."
@@ -316,6 +317,18 @@ document:
     P(northbound.ovn.diagram#filter).
   returned: success
   type: dict
+interruptions:
+  description: Each way in which the change interrupts a running workload.
+  returned: success
+  type: list
+  elements: dict
+  contains:
+    network: {description: Name of the network., type: str}
+    workload: {description: Name of the workload before the change., type: str}
+    chassis: {description: The chassis that runs it; empty if that is unknown., type: str}
+    port: {description: Its port after the change; empty if it is removed., type: str}
+    code: {description: "The kind of interruption, such as V(port), V(gateways) or V(removed).", type: str}
+    message: {description: "The effect, and how to avoid it.", type: str}
 changes:
   description:
     - The change in the words of the options, one line for each entry that the task adds (C(+)), changes (C(~)) or

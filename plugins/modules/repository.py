@@ -38,6 +38,10 @@ options:
     description: Options such as C(remotes), under C(topology) for the documents and C(reachability) for the tests.
     type: dict
     default: {}
+  probed:
+    description: For a second call of V(apply), the result of the first one as C(first_step), and the
+      C(results) of RV(probes).
+    type: dict
 extends_documentation_fragment:
   - northbound.ovn._attributes
 """
@@ -69,6 +73,15 @@ failure:
   description: A sentence if the run must fail; otherwise empty.
   returned: unless O(step=read)
   type: str
+pending:
+  description: The written change, if its uplinks must still be probed.
+  returned: unless O(step=read)
+  type: dict
+probes:
+  description: The gateway chassis that must probe them, each with its queries.
+  returned: unless O(step=read)
+  type: list
+  elements: dict
 unmet:
   description: Each connection that has failed its expectation.
   returned: unless O(step=read)

@@ -29,9 +29,10 @@ options:
     description:
       - V(review) plans the changes and tests them in a sandbox. V(compare) plans them, and lists the rules of others.
       - V(write) writes them, tests the site, and rolls back after a failure. In check mode, it only reviews.
+      - V(roll_back) restores the state before O(written).
       - V(find_backups) looks for the backups of the owners' last changes.
     type: str
-    choices: [review, compare, write, find_backups]
+    choices: [review, compare, write, roll_back, find_backups]
     required: true
   owners:
     description: The owners, in the order to plan them.
@@ -64,6 +65,9 @@ options:
     type: list
     elements: str
     default: []
+  written:
+    description: For O(step=roll_back), the RV(outcome) of V(write).
+    type: dict
   prune_limit:
     description: As in M(northbound.ovn.topology), for each owner.
     type: str
@@ -119,10 +123,13 @@ def write(task: RepositoryTask) -> dict[str, Any]:
     """Change the site."""
     from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.change import SiteChange
 
-    return review(task) if task.module.check_mode else SiteChange(task).run()
+    if task.module.check_mode:
+        return review(task)
+    change = SiteChange(task)
+    return change.run() if task.params["step"] == "write" else change.roll_back()
 
 
-STEPS = {"review": review, "compare": compare, "write": write, "find_backups": find_backups}
+STEPS = {"review": review, "compare": compare, "write": write, "roll_back": write, "find_backups": find_backups}
 
 
 def main() -> None:
@@ -140,6 +147,7 @@ def main() -> None:
             "digests": NAMES,
             "test": {"type": "dict"},
             "ports": NAMES,
+            "written": {"type": "dict"},
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
         }
     )

@@ -207,6 +207,11 @@ msg:
   description: The command that rolls back the change.
   returned: if a change was written with a backup
   type: str
+interruptions:
+  description: The running workloads that the rollback interrupts, as in M(northbound.ovn.network).
+  returned: when the task restores the backup of a network
+  type: list
+  elements: dict
 changes:
   description: The change in the words of M(northbound.ovn.network), as in its result of the same name. With C(--diff),
     these lines come before the rows.

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import json
 import shutil
+import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -114,6 +116,12 @@ class Guest:
             "--preserve-credentials",
         ]
         return run(*enter, *argv, env={"PATH": "/usr/sbin:/usr/bin"}, check=check)
+
+    def start_agent(self) -> subprocess.Popen[str]:
+        """Start guest_files/agent.py, which ends when its input is closed."""
+        enter = ["nsenter", f"--target={self._pid}", "--user", "--net", "--preserve-credentials"]
+        argv = [*enter, sys.executable, str(FILES / "agent.py")]
+        return subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
     def interface(self) -> dict[str, Any]:
         """Return eth0 with its addresses, as `ip -json` shows it."""

@@ -53,20 +53,21 @@ class RepositoryRuns:
 
     def apply(self, fails: Optional[str] = "", **settings: Any) -> RunAnswer:
         """Run apply. With `fails=None`, the test judges the outcome."""
-        return _expected(ApplyRun(self._site(sorted(self.documents)), replace(DEFAULTS, **settings)).answer(), fails)
+        return _expected(ApplyRun(self.site(sorted(self.documents)), replace(DEFAULTS, **settings)).answer(), fails)
 
     def drift(self, fails: str = "") -> RunAnswer:
         """Run drift."""
-        return _expected(find_drift(self._site(sorted(self.documents)), "", []), fails)
+        return _expected(find_drift(self.site(sorted(self.documents)), "", []), fails)
 
     def undo(self, *owners: str, fails: str = "") -> RunAnswer:
         """Run undo."""
         search = run_module("repository_step", {**self.options, "step": "find_backups", "owners": owners})
         changes = undo_host({"central": search})["changes"]
         settings = UndoSettings(check=False, diff=False, digest="", wait="none", comment="", changes=changes)
-        return _expected(undo(self._site(list(owners)), settings), fails)
+        return _expected(undo(self.site(list(owners)), settings), fails)
 
-    def _site(self, owners: list[str]) -> DocumentSite:
+    def site(self, owners: list[str]) -> DocumentSite:
+        """Start a run for some owners."""
         self.warnings = []
         run = {"owners": owners, "existing": owners, "is_partial": False, "user": "test"}
         texts = {owner: json.dumps(document) for owner, document in self.documents.items()}

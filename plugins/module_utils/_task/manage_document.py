@@ -12,6 +12,7 @@ import os
 import socket
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from functools import partial
 from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
@@ -23,6 +24,7 @@ from .._manage.rows.expected import ExpectedRows
 from .._manage.topology.apply import TopologyOutcome
 from .._manage.topology.backup_files import Backups
 from .._manage.topology.diff import count
+from .._manage.topology.interruption import Interruption, interruption_lines
 from .._manage.topology.journal import Journal
 from .._manage.topology.plan import TreePlan
 from .._manage.topology.record import Record, check_site, last_change
@@ -31,7 +33,7 @@ from .document_file import read
 from .match_options import checked_matches
 from .module import BACKUP_DIR, northbound, southbound, warn
 
-_GUARDS = ("digest", "site", "prune_limit", "only_own")  # an empty variable must not turn these options off
+_GUARDS = ("digest", "site", "prune_limit", "only_own", "protect_running")  # an empty variable must not turn them off
 
 
 def manage_document(module: AnsibleModule) -> dict[str, Any]:
@@ -61,6 +63,8 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         requires_backup=bool(params["backup"]) and not params.get("undo"),
         repository=params["repository"],
         summarize=summarize_network if module.check_mode or module._diff else None,  # it reads the whole network twice
+        find_interruptions=partial(interruptions_of_network, params),
+        may_interrupt=allowed_interruptions(params),
     )
     try:
         yield record
@@ -69,9 +73,11 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
             e.results["backup_file"] = record.backup_file
         if record.is_written:
             e.results["changed"] = True
+            e.warnings = [*e.warnings, *_interruption_warnings(record)]
         if record.is_written and isinstance(e, ConnectFailed):
             e.add_context("the change was written, but then the task failed")
         raise
+    warn(module, _interruption_warnings(record))
 
 
 def summarize_network(client: Client, plan: TreePlan) -> list[str]:
@@ -81,6 +87,24 @@ def summarize_network(client: Client, plan: TreePlan) -> list[str]:
     from .._manage.network.changes.summary import summarize  # a task without a change need not compile it
 
     return summarize(client, plan)
+
+
+def interruptions_of_network(params: dict[str, Any], client: Client, plan: TreePlan) -> list[Interruption]:
+    """Return the running workloads that the change of a network, or its rollback, interrupts."""
+    if not plan.ownership.owner or not (plan.ownership.derived or plan.ownership.restored):
+        return []
+    from .._manage.network.changes.interruptions import find_interruptions
+
+    return find_interruptions(client, partial(southbound, params), plan)
+
+
+def allowed_interruptions(params: dict[str, Any]) -> Optional[list[str]]:
+    """Return `Record.may_interrupt` for a task."""
+    return list(params["allow_interruptions"] or ()) if params["protect_running"] else None
+
+
+def _interruption_warnings(record: Record) -> list[str]:
+    return ["\n".join(interruption_lines(record.interruptions))] if record.interruptions else []
 
 
 def _refuse_empty_guards(module: AnsibleModule) -> None:
@@ -178,6 +202,8 @@ def result_of(module: AnsibleModule, outcome: TopologyOutcome, record: Record, h
         result["unowned"] = outcome.plans[-1].unowned
     if record.summarize and (record.summary or outcome.plans[-1].ownership.is_network):
         result["changes"] = record.summary
+    if record.interruptions or outcome.plans[-1].ownership.is_network:
+        result["interruptions"] = [entry._asdict() for entry in record.interruptions]
     if module._diff:
         before, after = outcome.diff()
         diff = {"before_header": header, "after_header": header, "before": before, "after": after}

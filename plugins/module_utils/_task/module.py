@@ -87,6 +87,8 @@ BACKUP_DIR = "~/.local/state/northbound.ovn/topology"
 RECORD_SPEC: dict[str, Any] = {
     "prune_limit": {"type": "str"},
     "only_own": {"type": "bool", "default": False},
+    "protect_running": {"type": "bool", "default": False},
+    "allow_interruptions": {"type": "list", "elements": "str", "default": []},
     "backup": {"type": "bool", "default": False},
     "backup_dir": {"type": "path", "default": BACKUP_DIR},
     "backup_keep": {"type": "int", "default": 20},

@@ -1,5 +1,6 @@
 ---
 ovn_apply_only_own: true # no team changes the network of another
+ovn_protect_running: true # a change that interrupts a running workload needs a confirmation
 
 ovn_expectations:
   - name: the website is public

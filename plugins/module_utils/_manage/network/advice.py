@@ -8,16 +8,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 
 from ..._base.address_ranges import PRIVATE
-from ..._base.addresses import text_of
 from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
-from ..._ovn.network.rows import PORTS
-from ..._ovn.network.stored import StoredNetwork
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.tables.known_bugs import NO_ANSWER_WITH_EDNS
 from ..._ovn.tables.releases import northd_version, older, parse_version
 from .chassis import ChassisNetworks
-from .choices import Choices, Holdings
+from .choices import Choices
 from .compile import SiteFacts, mtu_of
 from .destinations import inside_subnets
 from .dns import reply_sizes
@@ -68,28 +65,6 @@ def _no_failover(gateways: list[str], chassis: Sequence[ChassisNetworks]) -> Ite
         yield (
             f"uplink: the gateways {active} and {standby} are the only chassis, so the uplink stops if either of "
             f"them fails; add a third chassis, or set uplink.chassis to [{active}], or to both if you accept that"
-        )
-
-
-def renumbering_warnings(
-    network: DesiredNetwork, stored: StoredNetwork, holdings: Holdings, choices: Choices
-) -> Iterator[str]:
-    """Warn about running workloads that lose an address.
-
-    OVN does not refuse the renewal of the old lease, but ignores it.
-    """
-    running = {port.name for port in stored.rows.own(PORTS) if port.values["up"]}
-    renumbered = []
-    for name, workload in network.workloads.items():
-        if workload.port not in running or workload.port not in holdings.ports:
-            continue
-        held = holdings.held["workloads", holdings.ports[workload.port]]
-        if not set(map(text_of, held.addresses)) <= set(choices.addresses["workloads", name]):
-            renumbered.append(name)
-    if renumbered:
-        yield (
-            "workloads: running workloads get a new address, and are cut off while they use the old one: "
-            f"{few(renumbered)}; restart them, or their DHCP clients"
         )
 
 

@@ -13,10 +13,10 @@ from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import OvsdbError
-from ..._base.ovsdb.client import Client
+from ..._base.ovsdb.client import Client, Select
 from ..._ovn.match.task import Matches
 from ..._ovn.network.read import read_stored_network
-from ..._ovn.network.rows import PORTS
+from ..._ovn.network.rows import PORTS, SWITCHES
 from ..._ovn.network.stored import StoredNetwork
 from ..._ovn.routes import RouterRows
 from ..._ovn.tables.releases import parse_version, release
@@ -32,13 +32,13 @@ from .advice import (
     dns_name_warnings,
     large_reply_warnings,
     open_route_warnings,
-    renumbering_warnings,
     resolver_warnings,
 )
 from .chassis import ChassisNetworks, gateways_for, tunnel_mtu
 from .choices import AddressSpace, Holdings, choose, choose_gateways
 from .compilation import Compilation
 from .compile import Physical, SiteFacts, compile_network
+from .earlier_subnets import keep_health_check_sources, renamed_switches, with_earlier_gateways
 from .generated_names import new_names, repairs
 from .guard import prune_limit
 from .holdings import holdings_of
@@ -146,10 +146,11 @@ class _Attempt:
     def source(self) -> DocumentSource:
         """Read the database, and return the document."""
         client = self.client
-        network = self.network
         journal = Journal(client)
-        stored = read_stored_network(client, network.name)
+        stored = read_stored_network(client, self.network.name)
+        network = self.network = with_earlier_gateways(self.network, stored)
         holdings = holdings_of(stored)
+        keep_health_check_sources(network, stored, holdings)
         limit = prune_limit(network, stored, holdings, self.guards.limit, self.guards.is_absent)
         others = Others(client, network, stored)
         physical = others.physical(network.uplink.segment) if network.uplink and network.uplink.segment else None
@@ -159,6 +160,7 @@ class _Attempt:
         site = self._site_facts(physical, holdings, others, peering)
 
         rows = compile_network(network, choices, site)
+        self._keep_switches(rows, renamed_switches(network, stored))
         matches = Matches()
         problems = Problems(matches, NetworkWording(network, rows), rows.is_canonical)
         self.nodes = nodes(rows.document, problems)
@@ -183,6 +185,13 @@ class _Attempt:
         known = {PORTS: {port.uuid: port.values for port in stored.rows.own(PORTS)}}
         return DocumentSource(self.nodes, ownership, [*others.guards, *peering.guards], journal, known)
 
+    def _keep_switches(self, rows: SourcedDocument, uuids: Mapping[str, str]) -> None:
+        """Rename switches in place. If another switch has the new name, the planner reports that instead."""
+        for switch in rows.generated(rows.document.get("logical_switches")):
+            namesakes = Select(SWITCHES, (("name", "==", switch["name"]),), ("_uuid",))
+            if switch["name"] in uuids and not any(self.client.select(namesakes)):
+                switch["uuid"] = uuids[switch["name"]]
+
     def _warnings(self, others: Others) -> Iterator[str]:
         network = self.network
         stored = self.compiled.stored
@@ -191,7 +200,6 @@ class _Attempt:
         yield from network.warnings
         if self.chassis is not None:
             yield from chassis_warnings(network, site, self.chassis)
-        yield from renumbering_warnings(network, stored, self.compiled.holdings, choices)
         yield from dns_name_warnings(network)
         yield from large_reply_warnings(network, choices, site)
         yield from rule_warnings(network, choices)

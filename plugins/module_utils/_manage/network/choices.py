@@ -103,6 +103,9 @@ def choose(
         pool = AddressPool(network.name, partial(read_taken, space), in_database, read_avoided, for_pins)
         for key, given in zip(needs, pool.give(list(needs.values()))):
             addresses[key] = list(map(text_of, given))
+    for name, subnet in network.subnets.items():
+        if subnet.kept_gateways:
+            addresses["gateways", name] = list(map(text_of, subnet.kept_gateways))
     return Choices(addresses, _macs(network, held))
 
 

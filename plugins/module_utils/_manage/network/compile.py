@@ -207,6 +207,8 @@ def _add_subnet(
     ids = {marks.SUBNET: subnet.name, marks.CIDR: " ".join(cidr.text for cidr in subnet.cidrs.values())}
     if check_sources := choices.addresses.get(("subnets", subnet.name)):
         ids[marks.ADDRESSES] = " ".join(check_sources)
+    if subnet.kept_gateways:
+        ids[marks.GATEWAYS] = " ".join(map(text_of, subnet.kept_gateways))
     rows.add("logical_switches", subnet.key, {"name": name, "external_ids": ids, "ports": ports})
 
 

@@ -30,8 +30,8 @@ def prune_limit(
 
     :raises InvalidValue: the task would empty the network, and does not say so.
     """
-    lacks_subnets = bool(stored.subnets) and "subnets" not in network.keys
-    has_only_a_name = stored.exists and network.keys == {"name"}
+    lacks_subnets = bool(stored.subnets) and "subnets" not in network.options
+    has_only_a_name = stored.exists and network.options.keys() == {"name"}
     if (lacks_subnets or has_only_a_name) and not is_absent and given != ALL_ROWS:
         raise InvalidValue(
             (

@@ -26,6 +26,8 @@ TASK_OPTIONS = (
     "prune_limit",
     "refuse",
     "only_own",
+    "protect_running",
+    "allow_interruptions",
     "repository",
     "expected_peers",
     "remotes",

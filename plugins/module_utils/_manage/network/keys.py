@@ -379,6 +379,7 @@ class SavedKeys(Section):
 
     uplink = Key(ADDRESSES, "The router's addresses.", "[192.0.2.28]")
     subnets = Key(_SAVED, "The source address of each subnet's health checks.", "{web: [10.1.0.7]}")
+    gateways = Key(_SAVED, "The gateways that subnets have kept while they grew.", "{web: [10.1.0.1]}")
     workloads = Key(
         _SAVED, "Each workload's MAC address and IP addresses.", '{web-1: ["02:5e:1c:7a:90:3b", 10.1.0.117]}'
     )

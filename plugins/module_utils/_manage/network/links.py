@@ -92,6 +92,7 @@ def read_subnet(
     network: str,
     uplink: Optional[Uplink],
     known_groups: Collection[str],
+    earlier_gateways: list[int],
     mistakes: OptionMistakes,
 ) -> Subnet:
     """Return one subnet. All keys are read first, then they are compared, and then omitted ones get defaults."""
@@ -119,7 +120,9 @@ def read_subnet(
 
     segment = _segment(physical, vlan, place)
     outside = _outside(entry, cidrs, modes, is_behind_router=not segment and not isolated)
-    gateways = _router_addresses(cidrs, named_gateways, isolated, _physical_routers(uplink, segment))
+    defaults = {**{version_of(address): address for address in earlier_gateways}, **_physical_routers(uplink, segment)}
+    gateways = _router_addresses(cidrs, named_gateways, isolated, defaults)
+    kept_gateways = set(earlier_gateways).intersection(gateways.values()).difference(named_gateways.values())
     next_hops = named_gateways if isolated else gateways
     if dhcp and not dhcp.has_default_route:
         next_hops = {}
@@ -143,6 +146,7 @@ def read_subnet(
         any_link_local=6 in cidrs and _permits_any_link_local(link_local, segment),
         groups=groups or [],
         dhcp=dhcp,
+        kept_gateways=sorted(kept_gateways),
     )
 
 
@@ -226,15 +230,15 @@ def _gateways(cidrs: Mapping[int, SubnetRange], given: Any, place: str) -> dict[
 
 
 def _router_addresses(
-    cidrs: Mapping[int, SubnetRange], named: Mapping[int, int], isolated: bool, physical_routers: Mapping[int, int]
+    cidrs: Mapping[int, SubnetRange], named: Mapping[int, int], isolated: bool, defaults: Mapping[int, int]
 ) -> dict[int, int]:
     """Return the addresses of a subnet's router. In an isolated subnet, the key `gateway` names a workload instead.
 
-    :param physical_routers: the gateways of the uplink, if the subnet is in the same physical network.
+    :param defaults: its earlier gateways, or those of the uplink if the subnet is in the same physical network.
     """
     addresses = {}
     for version, cidr in cidrs.items():
-        default = physical_routers[version] if cidr.has(physical_routers.get(version, 0)) else cidr.first + 1
+        default = defaults[version] if cidr.has(defaults.get(version, 0)) else cidr.first + 1
         if not isolated:
             addresses[version] = named.get(version, default)
         elif named.get(version) == default:

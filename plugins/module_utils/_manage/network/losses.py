@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Mapping
 from enum import Enum, IntEnum
 from functools import cached_property
-from itertools import chain
+from itertools import chain, product
 
 from ..._base.address_ranges import AddressRanges
-from ..._base.addresses import subnet_of, text_of
+from ..._base.addresses import subnet_of, text_of, version_of_text
 from ..._base.errors import few
 from ..._ovn.match.acl_terms import STOPS
 from ..._ovn.network.generated import router_filter_of
@@ -25,6 +25,7 @@ from ..._ovn.network.stored import listeners_of
 from ..._ovn.values import listed
 from ..security_groups.text import Row
 from .compilation import Compilation
+from .earlier_subnets import earlier_names
 from .excepted_listeners import closed_listeners
 from .guard import removed_workloads
 from .model import Balancer, Subnet, Workload, segment_of
@@ -87,6 +88,7 @@ class NetworkComparison:
         self.site = compiled.site
         self.rows = compiled.rows
         self.keeps_chassis = keeps_chassis
+        self._earlier_names = earlier_names(self.network, self.stored)
 
     def losses(self) -> dict[Loss, list[str]]:
         """Return the names of all that the network loses."""
@@ -127,11 +129,12 @@ class NetworkComparison:
         return {loss: lost for loss, lost in losses.items() if lost}
 
     def _removed_subnets(self) -> Iterator[str]:
+        new_names = {old: name for name, old in self._earlier_names.items()}
         for name, old in self.stored.subnets.items():
-            if name not in self.network.subnets:
+            if name not in new_names:
                 yield name
                 continue
-            new = self.network.subnets[name].cidrs.values()
+            new = self.network.subnets[new_names[name]].cidrs.values()
             for cidr in filter(None, map(subnet_of, old.cidr)):
                 if not any(other.has(cidr.first) and other.has(cidr.last) for other in new):
                     yield f"{cidr.text} of {name}"
@@ -207,7 +210,7 @@ class NetworkComparison:
 
     def _subnets_without_dhcp(self) -> Iterator[str]:
         for name, subnet in self.network.subnets.items():
-            old = self.stored.subnets.get(name)
+            old = self.stored.subnets.get(self._earlier_names.get(name, ""))
             if subnet.dhcp is None and old and old.dhcp != OFF:
                 yield name
 
@@ -301,8 +304,9 @@ class NetworkComparison:
         return rules
 
     def _widened_rules(self) -> Iterator[str]:
+        resolve = RefusalComparison(self.network, self.choices).addresses_of
         for group, rules in self._new_rules.items():
-            for how in widenings(self.stored.groups[group].rules, rules):
+            for how in widenings(self.stored.groups[group].rules, rules, resolve):
                 yield f"{group} ({how})"
 
     @cached_property
@@ -357,19 +361,19 @@ class NetworkComparison:
         """
         keeps_uplink = self.holdings.switch is not None and self.network.uplink is not None
         for name, subnet in self.network.subnets.items():
-            stored = self.stored.subnets.get(name)
+            stored = self.stored.subnets.get(self._earlier_names.get(name, ""))
             if stored is None or stored.physical or subnet.segment:
                 continue
-            for version, cidr in subnet.cidrs.items():
-                if cidr.text in stored.cidr:
-                    old = _reach(stored.isolated, self.stored.outside(cidr.text))
+            for (version, cidr), earlier in product(subnet.cidrs.items(), stored.cidr):
+                if version_of_text(earlier) == version:
+                    old = _reach(stored.isolated, self.stored.outside(earlier))
                     new = _reach(subnet.isolated, subnet.outside[version])
                     if old is not new and (keeps_uplink or old is Reach.ISOLATED):
                         yield f"{cidr.text} of {name}", old, new
 
     def _moved_subnets(self) -> Iterator[str]:
-        for name, subnet in self.network.subnets.items():
-            if name in self.stored.subnets and segment_of(self.stored.subnets[name]) != subnet.segment:
+        for name, old in self._earlier_names.items():
+            if segment_of(self.stored.subnets[old]) != self.network.subnets[name].segment:
                 yield name
 
     def _new_rows(self, table: str) -> list[Row]:

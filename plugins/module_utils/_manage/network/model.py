@@ -94,6 +94,7 @@ class Subnet(Link):
         MAC address.
     :param groups: the security groups of all its workloads.
     :param dhcp: `None` if OVN configures no guest.
+    :param kept_gateways: the gateways that are neither named nor the default, but remain from an earlier `cidr`.
     """
 
     name: str
@@ -105,6 +106,7 @@ class Subnet(Link):
     any_link_local: bool
     groups: list[str]
     dhcp: Optional[Dhcp]
+    kept_gateways: list[int]
 
     @property
     def at_router(self) -> bool:
@@ -278,7 +280,7 @@ class DesiredNetwork:
 
     :param rules: those of each security group.
     :param saved: the option `addresses`.
-    :param keys: those that the options have.
+    :param options: the definition as the user wrote it.
     :param warnings: about values that are probably a mistake.
     """
 
@@ -292,7 +294,7 @@ class DesiredNetwork:
     peers: dict[str, Peer]
     document: dict[str, Any]
     saved: dict[tuple[str, str], list[str]]
-    keys: frozenset[str]
+    options: Mapping[str, Any]
     warnings: list[str]
 
     def all_rules(self) -> list[Rule]:

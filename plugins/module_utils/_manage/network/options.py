@@ -39,18 +39,19 @@ def is_network(document: Any) -> bool:
     return isinstance(document, Mapping) and "name" in document
 
 
-def read_network(given: Mapping[str, Any]) -> DesiredNetwork:
+def read_network(given: Mapping[str, Any], gateways: Optional[Mapping[str, list[int]]] = None) -> DesiredNetwork:
     """Return the network that the keys in `KEYS` describe.
 
+    :param gateways: by subnet, the addresses that replace its default gateways.
     :raises InvalidValue: lists the keys that are wrong.
     """
     try:
-        return _network(given)
+        return _network(given, gateways or {})
     except InvalidPolicy as e:
         raise e.for_task() from None
 
 
-def _network(given: Mapping[str, Any]) -> DesiredNetwork:
+def _network(given: Mapping[str, Any], gateways: Mapping[str, list[int]]) -> DesiredNetwork:
     mistakes = OptionMistakes()
     top = OptionReader(given, NetworkKeys, "", mistakes)
     sections = _sections(given, top)
@@ -62,7 +63,9 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
     uplink = mistakes.attempt(read_uplink, given["uplink"], mistakes) if has_uplink else None
     subnets = {}
     for key, entry in sections["subnets"].items():
-        subnets[key] = mistakes.attempt(read_subnet, key, entry.options, name, uplink, groups, mistakes)
+        subnets[key] = mistakes.attempt(
+            read_subnet, key, entry.options, name, uplink, groups, gateways.get(key, []), mistakes
+        )
     valid_subnets = {key: subnet for key, subnet in subnets.items() if subnet}
     links = _links(uplink, valid_subnets.values())
     mistakes.attempt(check_overlaps, links)
@@ -99,7 +102,7 @@ def _network(given: Mapping[str, Any]) -> DesiredNetwork:
         peers=peers,
         document=dict(document),
         saved=saved or {},
-        keys=frozenset(given),
+        options=given,
         warnings=list(dict.fromkeys(mistakes.warnings)),
     )
 

@@ -47,6 +47,10 @@ class RefusalComparison:
             named = self._addresses.of_remote(self._remote(rule.ends), closes=True)
         return named - self._addresses.of_remote(self._remote(rule.excepted), closes=False)
 
+    def addresses_of(self, ends: Iterable[RuleEnd]) -> AddressRanges:
+        """Return the addresses that some ends of an allow rule name in this network."""
+        return self._addresses.of_remote(self._remote(ends), closes=False)
+
     def _remote(self, ends: Iterable[RuleEnd]) -> Remote:
         """Resolve some ends. What the network no longer has needs no refusal."""
         plain: list[object] = []

@@ -15,7 +15,6 @@ from .raw import SourcedDocument
 class NetworkWording(Wording):
     """The words of the module `network`, whose user has written keys such as `workloads.web-1`, and not rows."""
 
-    removes_ports = "workloads: the task removes ports"
     keeps_rows = "the task keeps rows"
     remedy_for_unowned_rows = "remove them, or list their column in managed_elsewhere"
 

@@ -234,10 +234,9 @@ class _Planning:
         self._current.warnings += warnings(client, gone, self._rewritten_columns())
         is_network = ownership.is_network or removes_subnets(self._plan.changes)
         self._plan.stopped_ports = running_ports(client, self._removed, only_workloads=is_network)
-        if self._plan.stopped_ports:
+        if self._plan.stopped_ports and not ownership.is_network:  # a network reports its interruptions
             self._current.warnings.append(
-                f"{ownership.wording.removes_ports} that are up, so their traffic stops: "
-                f"{few(self._plan.stopped_ports)}"
+                f"prune removes ports that are up, so their traffic stops: {few(self._plan.stopped_ports)}"
             )
         if ownership.derived or (is_network and self._plan.empties_owner):
             return

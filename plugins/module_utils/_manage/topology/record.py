@@ -8,7 +8,7 @@ from __future__ import annotations
 import os
 import re
 import socket
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
@@ -23,6 +23,7 @@ from ..rows.operations import Operation
 from .backup_files import BackupFailed, Backups, discard
 from .diff import count, digest
 from .footprint import later_changes
+from .interruption import Interruption, WouldInterrupt, confirmation, interruption_lines
 from .journal import Entry, Journal, SiteId, time_of
 from .plan import TreePlan
 
@@ -45,6 +46,8 @@ class Record:
     :param undone: the id of the change that this one rolls back. It must still be the owner's last one.
     :param run: identifies the changes of several owners that are written together.
     :param summarize: returns the lines that tell a plan in the user's words.
+    :param find_interruptions: returns the running workloads that a plan interrupts.
+    :param may_interrupt: the only workloads that the change may interrupt; `None` for no limit.
     :param digest: that of the change, once it is planned.
     :param summary: its lines, likewise.
     :param warnings: those about the last plan.
@@ -61,10 +64,13 @@ class Record:
     undone: Optional[str] = None
     run: Optional[str] = None
     summarize: Optional[Callable[[Client, TreePlan], list[str]]] = None
+    find_interruptions: Optional[Callable[[Client, TreePlan], list[Interruption]]] = None
+    may_interrupt: Optional[Collection[str]] = None
     id: str = field(default_factory=_new_id)
     digest: str = ""
     summary: list[str] = field(default_factory=list)
     warnings: list[str] = field(default_factory=list)
+    interruptions: list[Interruption] = field(default_factory=list)
     is_written: bool = False
     _backup: Optional[Path] = None
     _entry: Entry = field(default_factory=dict)
@@ -108,6 +114,7 @@ class Record:
             raise Conflict(problem, option="digest", remedy="review the change again with --check --diff")
         self.warnings = [*self._rollback_warnings(plan), *self._check_repository(plan)]
         self.summary = self.summarize(client, plan) if self.summarize and plan.changes else []
+        self._check_interruptions(client, plan)
         self._discard_backup()  # of an earlier attempt
         if plan.changes and not check:
             self._write_backup(client, plan)
@@ -125,6 +132,14 @@ class Record:
             self._entry["run"] = self.run
         if plan.stopped_ports and owner != CLUSTER_OWNER:  # no other owner takes the names of its ports
             self._entry["stopped_ports"] = plan.stopped_ports
+
+    def _check_interruptions(self, client: Client, plan: TreePlan) -> None:
+        self.interruptions = self.find_interruptions(client, plan) if self.find_interruptions and plan.changes else []
+        allowed = self.may_interrupt
+        if allowed is None or all(entry.is_among(allowed) for entry in self.interruptions):
+            return
+        remedy = f"Nothing was written. To accept this, set allow_interruptions to {confirmation(self.interruptions)}"
+        raise WouldInterrupt("\n".join([*interruption_lines(self.interruptions), remedy]), option="protect_running")
 
     def _check_repository(self, plan: TreePlan) -> list[str]:
         """Warn if a task takes an owner from another repository, since two teams may have chosen the same name.

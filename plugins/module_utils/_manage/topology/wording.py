@@ -14,7 +14,6 @@ class Wording:
     A module that makes the document from other options overrides them, so that messages name these options.
     """
 
-    removes_ports = "prune removes ports"
     keeps_rows = "exact keeps rows"
     remedy_for_unowned_rows = (
         "remove them, add them to the document with adopt: true, or list their column in managed_elsewhere"

@@ -12,7 +12,7 @@ from ..._base.addresses import ips_of, number_of, version_of_text
 from .. import marks
 from ..match.contents import addresses_in
 from .names import InternalGroup
-from .records import DEFAULT_LEASE_TIME, OFF, SubnetRecord, Texts, UplinkRecord
+from .records import DEFAULT_LEASE_TIME, NO_ROUTER, OFF, SubnetRecord, Texts, UplinkRecord
 from .row_marks import SubnetMarks, subnet_marks
 from .rows import NetworkRow, NetworkRows
 
@@ -198,9 +198,9 @@ class _SubnetRows:
             router = self._dhcp[4].get("router")
             usual_router = None if self._is_isolated else self._dhcp[4].get("server_id")
             if router != usual_router:
-                yield f"router {router or 'false'}"
+                yield f"router {router}" if router else NO_ROUTER
         elif self._advertised.get("router_preference") == "LOW" and not self._is_isolated:
-            yield "router false"
+            yield NO_ROUTER
 
 
 def _number(text: Optional[str]) -> Optional[int]:

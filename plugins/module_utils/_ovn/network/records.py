@@ -16,6 +16,7 @@ from .rule_records import RuleRecord
 
 Texts = tuple[str, ...]
 OFF: Texts = ("false",)  # the value of `dhcp` or `port_security` if it is turned off
+NO_ROUTER = "router false"  # in `dhcp`
 DEFAULT_LEASE_TIME = 3600  # seconds
 
 

@@ -40,6 +40,7 @@ class SubnetMarks(NamedTuple):
     name: str
     cidrs: list[str]
     health_check_sources: list[str]
+    kept_gateways: list[str]  # from before the subnet grew
 
 
 class BalancerMarks(NamedTuple):
@@ -90,7 +91,13 @@ def subnet_marks(ids: ExternalIds) -> Optional[SubnetMarks]:
     """Decode a switch."""
     if marks.SUBNET not in ids:
         return None
-    return SubnetMarks(ids.get(OWNER_KEY, ""), ids[marks.SUBNET], _words(ids, marks.CIDR), _words(ids, marks.ADDRESSES))
+    return SubnetMarks(
+        ids.get(OWNER_KEY, ""),
+        ids[marks.SUBNET],
+        _words(ids, marks.CIDR),
+        _words(ids, marks.ADDRESSES),
+        _words(ids, marks.GATEWAYS),
+    )
 
 
 def balancer_marks(ids: ExternalIds) -> Optional[BalancerMarks]:

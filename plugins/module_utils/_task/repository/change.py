@@ -9,21 +9,22 @@ It runs on the central host as a whole, so that losing the control node does not
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import closing
 from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import NotFound, OvsdbError
 from ..._manage.effects.ineffective import effect_warnings
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
+from ..._manage.topology.journal import CHANGE_ID
 from ..._manage.topology.record import LONGEST, Record
 from ..._ovn.southbound.port_reasons import port_results
 from ..._ovn.southbound.ports import find_ports
 from ..._ovn.southbound.responsive import unresponsive_chassis, wait_for_others
 from ..._ovn.southbound.unconnected import unconnected
-from ..manage_document import result_of
+from ..manage_document import allowed_interruptions, result_of
 from ..module import southbound, warn
 from ..time_limit import WorkTooLong
 from .task import RepositoryTask
@@ -52,15 +53,24 @@ class SiteChange:
         bound = [port["logical_port"] for port in self._bindings(params["ports"]) if port["chassis"]]
 
         task.restart_timeout(task.client)
-        plan = task.write(documents, dict(zip(params["owners"], params["digests"])), params["comment"] or "")
+        digests = dict(zip(params["owners"], params["digests"]))
+        plan = task.write(documents, digests, may_interrupt=allowed_interruptions(params))
+        self._result["changes"] = {owner: plan.changes[owner].record.id for owner in plan.changing}
         self._result["backups"] = {owner: plan.changes[owner].record.backup_file for owner in plan.changing}
         for change in plan.changes.values():
             if not change.record.backup_file and change.outcome.changes:
                 warn(task.module, change.record.warnings)
 
         if plan.changing and not self._works(plan, bound) and not params["undo"]:
-            self._roll_back(plan)
+            self._roll_back(self._result["changes"])
         return {**self._result, "changed": bool(plan.changing), "confirmed": self._is_confirmed}
+
+    def roll_back(self) -> dict[str, Any]:
+        """Roll back an earlier step's change, after a test on other hosts has failed."""
+        self._result = dict(self._params["written"])
+        self._is_confirmed = True
+        self._roll_back(self._result["changes"])
+        return {**self._result, "changed": bool(self._result["rollback"]["restored"])}
 
     def _works(self, plan: RepositoryPlan, bound: list[str]) -> bool:
         try:
@@ -70,7 +80,9 @@ class SiteChange:
                 return True
             self._result["test"] = self._task.test()
             # A test also passes for a port that no chassis has bound.
-            self._result["unbound"] = [port for port in self._bindings(bound) if not port["chassis"]]
+            unbound = [port for port in self._bindings(self._params["ports"]) if not port["chassis"]]
+            self._result["unbound"] = [port for port in unbound if port["logical_port"] in bound]
+            self._result["detached"] = [port["logical_port"] for port in unbound if port["type"] == ""]
         except (Exception, WorkTooLong) as e:  # noqa: BLE001 - the rollback must follow any error
             self._result["error"] = str(e) or repr(e)
             return False
@@ -102,7 +114,7 @@ class SiteChange:
             view, missing = find_ports(client, ports)
             return port_results(view, missing, unconnected(client, view))
 
-    def _roll_back(self, written: RepositoryPlan) -> None:
+    def _roll_back(self, written: Mapping[str, str]) -> None:
         rollback: dict[str, Any] = {"restored": [], "overtaken": [], "confirmed": self._params["wait"] == "none"}
         self._result["rollback"] = rollback
         try:
@@ -114,14 +126,13 @@ class SiteChange:
         except (OvsdbError, WorkTooLong) as e:
             rollback["error"] = str(e)
 
-    def _restore(self, written: RepositoryPlan, rollback: dict[str, Any]) -> None:
+    def _restore(self, written: Mapping[str, str], rollback: dict[str, Any]) -> None:
         """Restore the owners whose rows have not changed again.
 
         The order leaves no gap: the comparison finds changes before it, and the digests reject later ones.
         """
         task = self._task
-        records = {owner: written.changes[owner].record for owner in written.changing}
-        changes = {owner: (record.id, Path(str(record.backup_file))) for owner, record in records.items()}
+        changes = {owner: (change, self._backup_of(owner, change)) for owner, change in written.items()}
         while changes:
             task.restart_timeout(task.client)
             backups = task.restoring(changes)
@@ -131,12 +142,18 @@ class SiteChange:
                 for error in plan.errors.values():
                     raise error
                 comment = ": ".join(filter(None, ["Automatic rollback", self._params["comment"]]))
-                task.write(backups, plan.digests, comment[: LONGEST["comment"]])
+                task.write(backups, plan.digests, comment=comment[: LONGEST["comment"]])
                 rollback["restored"] = list(changes)
                 return
             rollback["overtaken"] += overtaken
             for later in overtaken:
                 del changes[later["owner"]]
+
+    def _backup_of(self, owner: str, change: str) -> Path:
+        file = self._task.backups(owner).find(change) if CHANGE_ID.fullmatch(change) else None
+        if file is None:
+            raise NotFound(f"the backup of {owner} no longer exists")
+        return file
 
     def _later_changes(self, owners: Collection[str]) -> Iterator[dict[str, Any]]:
         task = self._task

@@ -34,7 +34,7 @@ from ..._manage.topology.backup_files import Backups
 from ..._manage.topology.record import Record, last_change
 from ..copy_change import PlannedChange
 from ..document_file import read
-from ..manage_document import journal_of_site, summarize_network
+from ..manage_document import interruptions_of_network, journal_of_site, summarize_network
 from ..manage_network import chassis_of_site
 from ..module import southbound_queries
 from ..time_limit import limit_work
@@ -109,17 +109,18 @@ class RepositoryTask:
         """Return an empty plan that summarizes its changes, and writes no backups."""
         return self._new_plan(lambda document: replace(self._record(document), summarize=summarize_network))
 
-    def write(self, documents: Sequence[OwnerDocument], digests: Mapping[str, str], comment: str) -> RepositoryPlan:
-        """Back up the owners and write their changes, or fail if a change has another digest."""
+    def write(self, documents: Sequence[OwnerDocument], digests: Mapping[str, str], **fields: Any) -> RepositoryPlan:
+        """Back up the owners and write their changes, or fail if a change has another digest.
+
+        :param fields: those of each `Record`.
+        """
         run = os.urandom(8).hex()
 
         def new_record(document: OwnerDocument) -> Record:
             # Old backups must stay until the transaction is committed.
             backups = Backups(self.params["backup_dir"], document.owner, keep=0)
             is_required = self.params["backup"] and not document.undone
-            return replace(
-                self._record(document), comment=comment, run=run, backups=backups, requires_backup=is_required
-            )
+            return replace(self._record(document), run=run, backups=backups, requires_backup=is_required, **fields)
 
         plan = RepositoryWriter(self.client, partial(self._new_plan, new_record), documents, digests).write()
         for owner, change in plan.changes.items():
@@ -137,6 +138,7 @@ class RepositoryTask:
             comment=self.params["comment"] or "",
             repository=None if document.undone else self.repository,
             undone=document.undone,
+            find_interruptions=partial(interruptions_of_network, self.params),
         )
 
     def test(self, plan: Optional[RepositoryPlan] = None) -> dict[str, Any]:

@@ -12,13 +12,17 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.interruption import interruption_lines
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import arranged
 
 from . import report
 from .expectation_lines import explain_lines, first, tested_lines, unmet_lines
+from .interruptions import check_interruptions, interruptions_in
 from .rollback import rollback_lines
 from .settings import names_in
 from .site import DocumentSite, Result, RunAnswer, StepFailed
+from .uplink_probes import judge_uplinks, untested_lines
 
 
 @dataclass(frozen=True)
@@ -34,15 +38,18 @@ class ApplySettings:
     repository: str
     wait: str
     comment: str
+    protect_running: Any = False
+    allow_interruptions: Any = ()
 
 
 class ApplyRun:
-    """One run. Afterwards, `failures` has all packets that have failed a test."""
+    """One run. Afterwards, `failures` has all packets that have failed a test, and `pending` the uplinks to probe."""
 
     def __init__(self, site: DocumentSite, settings: ApplySettings) -> None:
         self._site = site
         self._settings = settings
         self.failures: list[Result] = []
+        self.pending: Result = {}
 
     def answer(self) -> RunAnswer:
         """Do all steps, and return how they have ended."""
@@ -61,7 +68,23 @@ class ApplyRun:
             return report.not_written(result, "If northbound.ovn.drift finds no difference, it was written.")
         if "rollback" in result["outcome"]:
             return self._rolled_back(result["outcome"])
+        if planned["uplinks"] and self._settings.wait != "none":
+            self.pending = {"uplinks": planned["uplinks"], "written": result["outcome"]}
         return self._applied(planned, result["outcome"])
+
+    def answer_after_probes(self, first_step: Result, results: Sequence[Result]) -> RunAnswer:
+        """Complete the answer with the results of the gateway chassis, or roll back if an uplink has gone dead."""
+        pending = first_step["pending"]
+        verdicts = judge_uplinks(pending["uplinks"], results)
+        if not verdicts.dead:
+            return RunAnswer([*first_step["lines"], *verdicts.notes])
+
+        written = {**pending["written"], "error": "\n".join(verdicts.dead)}
+        result = self._site.roll_back(written, wait=self._settings.wait, **self._options())
+        if result.get("failed"):
+            rollback = {"restored": [], "overtaken": [], "error": result["msg"]}
+            return self._rolled_back({**written, "rollback": rollback})
+        return self._rolled_back(result["outcome"])
 
     def _options(self) -> Result:
         settings = self._settings
@@ -71,6 +94,8 @@ class ApplyRun:
             "repository": settings.repository,
             "comment": settings.comment,
             "backup": True,
+            "protect_running": settings.protect_running,
+            "allow_interruptions": names_in(settings.allow_interruptions),
         }
         if settings.expectations:
             options["test"] = {**self._site.defaults["reachability"], "expectations": settings.expectations}
@@ -89,6 +114,7 @@ class ApplyRun:
         if reason:
             next_step = explain_lines(self.failures, self._settings.expectations)
             raise StepFailed([f"The test on the site failed: {reason}", *next_step])
+        check_interruptions(planned, self._settings.protect_running, self._settings.allow_interruptions)
         return planned
 
     def _reason(self, outcome: Result) -> str:
@@ -108,7 +134,9 @@ class ApplyRun:
 
         # The log of an interrupted run must show that it has begun to write.
         self._site.host.say(f"Writing the change of {', '.join(changing)}.")
-        ports = planned.get("test", {}).get("ports")
+        allowed = names_in(self._settings.allow_interruptions)
+        confirmed = {entry.port for entry in interruptions_in(planned) if entry.is_among(allowed)}
+        ports = [port for port in planned.get("test", {}).get("ports", ()) if port not in confirmed]
         return self._site.write(planned, wait=self._settings.wait, ports=ports, **self._options())
 
     def _notes(self, planned: Result, outcome: Result) -> list[str]:
@@ -118,7 +146,12 @@ class ApplyRun:
         if joining := [plan["owner"] for plan in planned["plans"] if plan["is_staged"] and not plan["changed"]]:
             notes.append(f"Unchanged owners to record for the repository {planned['repository']}: {', '.join(joining)}")
         test = outcome.get("test") or planned.get("test")
-        return [*notes, *report.unresponsive_lines(outcome), *tested_lines(test, len(self._settings.expectations))]
+        notes += [*report.unresponsive_lines(outcome), *tested_lines(test, len(self._settings.expectations))]
+        if outcome.get("detached"):
+            notes.append(f"The tests assumed that these ports will be attached: {few(outcome['detached'])}")
+        if not self.pending:
+            notes += untested_lines(planned["uplinks"])
+        return [*notes, *interruption_lines(interruptions_in(planned))]
 
     def _checked(self, planned: Result) -> RunAnswer:
         digest = report.digest_of(planned)

@@ -77,8 +77,8 @@ def check_plans(planned: Result, variable: str) -> None:
         raise StepFailed([f"{error['owner']}: {error['message']}" for error in planned["errors"]])
     if planned["unreviewed"]:
         problem = (
-            f"the change is not the reviewed one of {variable}, "
-            "because a document, the Northbound or the collection has changed since the review."
+            f"the change is not the reviewed one of {variable}. "
+            "A document, the Northbound or the collection has changed since the review, or the digest is incomplete."
         )
         raise StepFailed([f"{owner}: {problem} {_REVIEW_AGAIN}" for owner in planned["unreviewed"]])
     if planned["incomplete"]:

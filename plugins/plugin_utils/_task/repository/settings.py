@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.in_
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import is_network
 
 _CHOICES = {"wait": ("none", "sb", "hv"), "answer_by": ("auto", "packets", "simulation")}
-_GUARDS = ("digest", "site", "prune_limit", "only_own", "owner")
+_GUARDS = ("digest", "site", "prune_limit", "only_own", "owner", "protect_running")
 _UNSET = False  # how the playbooks pass a guard that is not defined
 
 

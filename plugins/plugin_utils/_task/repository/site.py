@@ -106,6 +106,10 @@ class DocumentSite:
         options["digests"] = [plan["digest"] for plan in plans]
         return self._call("write", [plan["owner"] for plan in plans], True, options)
 
+    def roll_back(self, written: Result, **options: Any) -> Result:
+        """Roll back the outcome of `write`. Return the module's result, which can be a failure."""
+        return self._call("roll_back", list(written["changes"]), True, {**options, "written": written})
+
     def _call(self, step: str, owners: list[str], diff: bool, options: Mapping[str, Any]) -> Result:
         given = {name: value for name, value in options.items() if value not in (None, "")}
         of_run = {

@@ -15,7 +15,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.invento
 
 from .settings import names_in
 
-_SHARED = ("ovn_owner", "ovn_documents_site")
+_SHARED = ("ovn_owner", "ovn_documents_site", "ovn_protect_running")
 GUARDS = {
     "apply": (*_SHARED, "ovn_apply_digest", "ovn_apply_prune_limit", "ovn_apply_only_own", "ovn_expectations"),
     "drift": _SHARED,

@@ -318,9 +318,7 @@ def test_running_workload_gets_a_new_address(site: Networks) -> None:
     ctl(site.nb, ["set Logical_Switch_Port running up=true"])
     site.apply(pinned(both, "10.1.0.5", "10.1.0.7"))
     for check in (True, False):
-        site.apply(
-            pinned(both, "10.1.0.8", "10.1.0.9"), check=check, warns="are cut off while they use the old one: running;"
-        )
+        site.apply(pinned(both, "10.1.0.8", "10.1.0.9"), check=check, warns="1 running workload:\n  running: it loses")
     site.apply(pinned(both, "10.1.0.8", "10.1.0.9"))
 
 
@@ -332,7 +330,7 @@ def test_messages_have_the_keys_of_the_network(site: Networks) -> None:
     ctl(site.nb, ["set Logical_Switch_Port db-1 up=true"])
     site.apply(
         shop(workloads={"db-1": None}),
-        warns="workloads: the task removes ports that are up, so their traffic stops: db-1",
+        warns="db-1: it is removed from the network",
     )
     ctl(site.nb, ["lsp-add shop-db by-hand"])
     site.apply(

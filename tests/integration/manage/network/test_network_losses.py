@@ -114,6 +114,8 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
         (("security_groups", "db", 0, "from"), DROPPED, "widens rules of security groups: db (now all addresses)"),
         (("security_groups", "db", 0, "from"), "0.0.0.0/0", "db (now all addresses)"),
         (("security_groups", "db", 0, "from"), "internet", "db (now the internet)"),
+        (("security_groups", "db", 0, "from"), ["0.0.0.0/1", "128.0.0.0/1"], "db (now the internet)"),
+        (("security_groups", "db", 0, "from"), "10.0.0.0/8", "db (now 10.0.0.0/8 instead of web)"),
         (("security_groups", "admin", 0, "from"), "10.9.0.0/2", "admin (now 0.0.0.0/2 instead of 10.9.0.0/24)"),
         (("security_groups", "web", 1, "direction"), "ingress", "web (now ingress)"),
         (("security_groups", "db", 0, "ports"), DROPPED, "widens rules of security groups: db (now all ports)"),

@@ -224,7 +224,7 @@ def test_routed_subnet_of_another_network(site: Networks) -> None:
 
 def test_port_name_of_a_running_machine(site: Networks) -> None:
     ctl(site.nb, ["set Logical_Switch_Port pay-1 up=true"])
-    site.apply({"name": "pay", "state": "absent"}, warns="their traffic stops: pay-1")
+    site.apply({"name": "pay", "state": "absent"}, warns="pay-1: it is removed")
     site.apply(PAY, check=True)
     site.apply(team("web", workloads={"pay-1": {}}), warns="pay removed ports with the same names while they were up")
 

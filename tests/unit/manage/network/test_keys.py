@@ -18,6 +18,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.network imp
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups import security_groups
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_marks import KIND_OF_KEY
+from ansible_collections.northbound.ovn.tests.support.network_edits import PATHS
 from ansible_collections.northbound.ovn.tests.support.network_keys import SCHEMA, SECTIONS, generated_files
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.random_definitions import random_definition
@@ -25,21 +26,6 @@ from jsonschema import Draft7Validator
 
 VALIDATOR = Draft7Validator(json.loads(SCHEMA.read_text()))
 EXAMPLES = {name: yaml.safe_load(key.example) for name, key in keys.NetworkKeys.by_name.items()}
-PATHS = {
-    keys.NetworkKeys: (),
-    keys.UplinkKeys: ("uplink",),
-    keys.SubnetKeys: ("subnets", "web"),
-    keys.OutsideKeys: ("subnets", "web", "outside"),
-    keys.DhcpKeys: ("subnets", "web", "dhcp"),
-    keys.WorkloadKeys: ("workloads", "web-1"),
-    keys.BalancerKeys: ("load_balancers", "website"),
-    keys.BackendKeys: ("load_balancers", "website", "to"),
-    keys.RuleKeys: ("security_groups", "web"),
-    keys.EndKeys: ("security_groups", "web", "to"),
-    keys.UnmatchedKeys: ("unmatched",),
-    keys.PeerKeys: ("peers", "crm"),
-    keys.SavedKeys: ("addresses",),
-}
 # The other keys that a key needs.
 CONTEXT = {
     (keys.SubnetKeys, "physical"): {"vlan": 200},

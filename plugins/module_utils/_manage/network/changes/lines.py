@@ -113,8 +113,6 @@ class _LineWriter:
     def _is_told_elsewhere(self, field: str, old: AnyRecord, new: AnyRecord) -> bool:
         """Whether the change of a field has a line of its own, or follows from another change."""
         if isinstance(old, WorkloadRecord) and isinstance(new, WorkloadRecord):
-            if field == "port":
-                return old.port == old.name and new.port == new.name
             return field in ("floating_ip", "forward", "backend_of")
         if isinstance(old, BalancerRecord) and isinstance(new, BalancerRecord) and field == "backends":
             old_backends = {self._new_names.get(backend, backend) for backend in old.backends}

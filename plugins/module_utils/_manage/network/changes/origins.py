@@ -134,7 +134,12 @@ class RowOrigins:
         subnet = row.ids[marks.SUBNET]
         cidr = of_record(Topic.SUBNET, subnet, "cidr")
         checks = of_any(Topic.BALANCER, "backends", "health_check", "address") + of_any(Topic.WORKLOAD, "subnet")
-        cells = _marked({marks.SUBNET: (), marks.CIDR: cidr, marks.ADDRESSES: checks + cidr})
+        renamed = of_record(Topic.SUBNET, subnet, EXISTS)
+        gateway = of_record(Topic.SUBNET, subnet, "cidr", "gateway")
+        cells = _marked(
+            {marks.SUBNET: renamed, marks.CIDR: cidr, marks.ADDRESSES: checks + cidr, marks.GATEWAYS: gateway}
+        )
+        cells["name"] = renamed
         cells["copp"] = _RATE_LIMITS
         connection = of_record(Topic.SUBNET, subnet, "isolated", "physical")
         entries = {

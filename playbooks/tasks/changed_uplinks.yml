@@ -1,0 +1,25 @@
+---
+# The last step of the apply playbook, whose module_defaults it uses. No sandbox knows the physical network.
+- name: Probe the old and the new next hops from the gateway chassis
+  northbound.ovn.health_info:
+    observe: [{name: uplinks, arguments: {queries: "{{ item.queries }}"}}]
+    private_key: "{{ hostvars[item.host].ovn_tls_private_key | default('/etc/ovn/tls/key.pem') }}"
+    certificate: "{{ hostvars[item.host].ovn_tls_certificate | default('/etc/ovn/tls/cert.pem') }}"
+    ca_cert: "{{ hostvars[item.host].ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem') }}"
+  delegate_to: "{{ item.host }}"
+  loop: "{{ __ovn_outcome.probes }}"
+  loop_control:
+    label: "{{ item.host }}"
+  register: __ovn_probes
+  timeout: "{{ __ovn_timeout.timeout }}"
+  ignore_errors: true # the answer names an uplink that could not be tested
+  ignore_unreachable: true
+
+- name: Roll back if an uplink has gone dead
+  northbound.ovn.repository:
+    step: apply
+    probed:
+      first_step: {lines: "{{ __ovn_outcome.lines }}", pending: "{{ __ovn_outcome.pending }}"}
+      results: "{{ __ovn_probes.results | default([]) | selectattr('observed', 'defined') | list }}"
+  register: __ovn_outcome
+  diff: true

@@ -1,0 +1,141 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Edit one key while guests hold leases and connections. Each loss must be announced, and each announcement true.
+
+GUEST_EDITS is the size of the sample, and GUEST_SEED selects it.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import random
+import tempfile
+from collections.abc import Iterator
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
+from ansible_collections.northbound.ovn.tests.support.guest_lab import TUNNEL_MTU, WORLD, Lab
+from ansible_collections.northbound.ovn.tests.support.guests import System
+from ansible_collections.northbound.ovn.tests.support.network_edits import RUNNING, Edit, edits
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.programs import suites
+
+EDITS = list(edits())
+random.Random(int(os.environ.get("GUEST_SEED", "0"))).shuffle(EDITS)
+SAMPLE = EDITS[: int(os.environ.get("GUEST_EDITS", "10"))]
+KEEPS_ITS_LEASE = System(
+    "ip link set eth0 up; busybox udhcpc -f -q; touch /run/leased; sleep infinity",
+    {"etc/show-router": '#!/bin/sh\nprintf %s "$router"\n'},
+)
+ASK_FOR_A_LEASE = "chmod +x /etc/show-router; busybox udhcpc -f -q -n -t 1 -T 1 -s /etc/show-router 2>/dev/null"
+INTERNET = "172.29.200.1"  # an address of the world beyond the uplink's subnet
+
+
+class Probe(NamedTuple):
+    sender: str
+    receiver: str
+    call: tuple[Any, ...]
+
+
+PATHS = [
+    ("client", "web-1", "172.29.1.11", 7000),
+    ("client", "web-1", "172.29.1.100", 7000),
+    ("client", "web-1", "172.29.50.1", 7000),
+    ("client", "db-1", "172.29.1.12", 7000),
+    ("client", "world", INTERNET, 7000),
+    ("web-1", "world", INTERNET, 7000),
+    ("world", "web-1", "172.29.99.11", 7000),
+    ("world", "web-1", "172.29.99.10", 2222),
+    ("world", "web-1", "172.29.99.80", 80),
+]
+LOOKUPS = [Probe(name, "web-1", ("resolve", WORLD[0], "web-1.shop.internal")) for name in RUNNING["workloads"]]
+LEASES = [Probe(name, name, ()) for name in RUNNING["workloads"]]
+# Path MTU discovery can also stop this packet, so only its loss counts.
+LARGE = Probe("client", "world", ("send_large", WORLD[0], TUNNEL_MTU))
+
+
+def connections(verb: str) -> list[Probe]:
+    return [Probe(sender, receiver, (verb, address, port)) for sender, receiver, address, port in PATHS]
+
+
+class RunningNetwork:
+    def __init__(self, stack: ExitStack) -> None:
+        directory = Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp")))
+        self.lab = Lab(directory, max(suites()), stack)
+        self._guests = {"world": self.lab.boot_world()}
+        for name, workload in self.lab.apply(RUNNING)["workloads"].items():
+            guest = self._guests[name] = self.lab.boot(name, KEEPS_ITS_LEASE, workload["mac"])
+            guest.until((guest.root / "run/leased").exists, "has a lease")
+
+        further = {"world": ["172.29.99.253", INTERNET], "web-1": ["172.29.1.100", "172.29.50.1"]}
+        for name, addresses in further.items():
+            for address in addresses:
+                self._guests[name].run("ip", "address", "add", f"{address}/32", "dev", "eth0")
+        self._agents = {name: stack.enter_context(guest.start_agent()) for name, guest in self._guests.items()}
+
+    def apply(self, definition: dict[str, Any]) -> dict[str, Any]:
+        result = self.lab.apply(definition)
+        host = self.lab.host
+        host.run("env", f"OVS_RUNDIR={host.directory}", "ovs-appctl", "revalidator/purge")  # cached flows hide a loss
+        for guest in self._guests.values():
+            guest.run("ip", "neighbor", "flush", "all")
+        return result
+
+    def failing(self, probes: list[Probe]) -> list[Probe]:
+        by_sender = {name: [probe for probe in probes if probe.sender == name and probe.call] for name in self._agents}
+        for name, agent in self._agents.items():
+            print(json.dumps([probe.call for probe in by_sender[name]]), file=agent.stdin, flush=True)
+
+        leases = [probe for probe in probes if not probe.call]
+        failed = [
+            probe for probe in leases if not self._guests[probe.sender].run("sh", "-c", ASK_FOR_A_LEASE, check=False)
+        ]
+        for name, agent in self._agents.items():
+            assert agent.stdout
+            outcomes = json.loads(agent.stdout.readline())
+            failed += [probe for probe, works in zip(by_sender[name], outcomes) if not works]
+        return failed
+
+    def wait_until_working(self, probes: list[Probe]) -> None:
+        def all_work() -> bool:
+            probes[:] = self.failing(probes)
+            return not probes
+
+        try:
+            wait_for(all_work, "the probes pass")
+        except TimeoutError:
+            pytest.fail(f"lost: {probes}")
+
+
+@pytest.fixture(name="network", scope="module")
+def _network() -> Iterator[RunningNetwork]:
+    with ExitStack() as stack:
+        yield RunningNetwork(stack)
+
+
+def test_each_key_has_a_valid_edit() -> None:
+    for edit in EDITS:
+        assert edit.definition != RUNNING, edit.title
+        read_network(edit.definition)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("edit", SAMPLE, ids=lambda edit: edit.title)
+def test_announcements_match_losses(network: RunningNetwork, edit: Edit) -> None:
+    network.apply(RUNNING)
+    network.wait_until_working([*connections("hold"), *LOOKUPS, LARGE])
+
+    interruptions = network.apply(edit.definition)["interruptions"]
+    print("announced:", [(entry["workload"], entry["code"]) for entry in interruptions])
+    announced = {entry["workload"] for entry in interruptions}
+    probes = [*connections("use"), *connections("connect"), *LOOKUPS, *LEASES]
+    lost = network.failing([*probes, LARGE])
+
+    assert announced <= {name for probe in lost for name in (probe.sender, probe.receiver)}, interruptions
+    unannounced = [probe for probe in lost if announced.isdisjoint([probe.sender, probe.receiver])]
+    network.wait_until_working([probe for probe in unannounced if probe != LARGE])
