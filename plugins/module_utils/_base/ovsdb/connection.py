@@ -252,6 +252,7 @@ class Connection:
                 while self._inbox:
                     message = self._inbox.pop(0)
                     if message.get("method") == "echo":
+                        self._left(deadline)  # a server can send them without a pause
                         self._send({"result": message["params"], "error": None, "id": message["id"]}, deadline)
                     elif message.get("method") == "update2":
                         for row in message["params"][1]["Database"].values():
