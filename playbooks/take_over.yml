@@ -70,14 +70,15 @@
   vars: {__ovn_packages_apt: {lock_timeout: 600, policy_rc_d: 101}} # Debian would start the daemons
   vars_files: [vars/take_over.yml]
   tasks:
+    # The roles also write drop-ins, which a daemon that stays in its unit could not start with until the first deployment.
     - name: Install the packages of a central host
       ansible.builtin.include_role:
-        name: "northbound.ovn.{{ role }}"
+        name: "northbound.ovn.ovn_{{ role }}"
         tasks_from: install
-      loop: [ovn_databases, ovn_northd]
+      loop: [databases, northd]
       loop_control:
         loop_var: role
-      when: inventory_hostname in groups['ovn_central']
+      when: __ovn_moves[role] | length > 0
 
     - name: Install the packages of a chassis
       ansible.builtin.include_role:

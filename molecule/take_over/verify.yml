@@ -86,10 +86,21 @@
       vars:
         run: {playbook: deploy, changes: false}
 
-    - name: Repeat the adoption
+    - name: Leave c3 with the units of its packages, as on a site that was installed by hand
+      ansible.builtin.shell: mkdir /root/drop-ins && mv /etc/systemd/system/ovn-{ovsdb-server-nb,ovsdb-server-sb,northd}.service.d /root/drop-ins
+      args: {executable: /bin/bash}
+      changed_when: true
+      delegate_to: c3
+
+    - name: Repeat the adoption, which must write no drop-ins
       ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
       vars:
         run: {playbook: take_over, options: ["--extra-vars=ovn_take_over_confirm=true"], changes: false}
+
+    - name: Restore the drop-ins of c3
+      ansible.builtin.shell: mv /root/drop-ins/* /etc/systemd/system
+      changed_when: true
+      delegate_to: c3
 
     - name: Kill and restart the daemons
       ansible.builtin.include_tasks: ../resources/tasks/disturb.yml

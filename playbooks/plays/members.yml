@@ -46,6 +46,12 @@
             given: {members: "{{ __ovn_names_raft }}", operation: "{{ __ovn_operation }}", hosts: "{{ __ovn_hosts }}"}
           register: __ovn_steps
           run_once: true
+
+        - name: Check that new members can get certificates
+          ansible.builtin.include_role: # an import would define ovn_pki_ca_host for the check above
+            name: northbound.ovn.ovn_pki
+            tasks_from: require_ca
+          when: __ovn_operation != 'remove' and ovn_tls | default(true) | bool
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: ../tasks/stopped.yml

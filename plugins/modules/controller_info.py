@@ -115,6 +115,10 @@ chassis:
     wrong_hostname:
       description: Whether the Southbound has this chassis with its tunnel address, but with another hostname.
       type: bool
+    bfd_peers:
+      description: Chassis whose tunnels BFD monitors.
+      type: list
+      elements: str
     bfd_down:
       description: Chassis to which a tunnel exists, but BFD is down.
       type: list

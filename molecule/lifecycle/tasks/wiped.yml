@@ -18,6 +18,16 @@
   vars:
     operation: {playbook: remove_member, members: three, options: [-eovn_host=c2], refuses: "only 1 of the 2 remaining servers are running", look: [c1, c2]}
 
+- name: Check that no member is removed while the CA is missing
+  ansible.builtin.include_tasks: operate.yml
+  vars:
+    operation:
+      playbook: replace_member
+      members: three
+      options: [-eovn_host=c3, -eovn_pki_ca_directory=/etc/ovn/lost]
+      refuses: "c3 needs a certificate, but c1 is unreachable or has no CA"
+      look: [c1, c2, c3]
+
 - name: Start the streams
   ansible.builtin.include_tasks: ../../resources/streams/begin.yml
 
@@ -30,6 +40,30 @@
       options: [-eovn_host=c3, --check]
       says: "OVN_Southbound: c3 joins the cluster at"
       look: [c1, c2, c3]
+
+- name: Keep the servers of c3 from starting
+  ansible.builtin.systemd_service:
+    name: "{{ item }}"
+    masked: true
+  loop: &servers [ovn-ovsdb-server-nb, ovn-ovsdb-server-sb]
+  delegate_to: c3
+
+- name: Let a run end after it has removed the old members
+  ansible.builtin.command:
+    argv: "{{ ['ansible-playbook', 'northbound.ovn.replace_member', '-eovn_host=c3'] + lab_inventories + ['--inventory=members/three.yml'] }}"
+    chdir: "{{ playbook_dir }}"
+  register: lab_interrupted
+  changed_when: true
+  failed_when: lab_interrupted.rc == 0 or 'Start the database servers' not in lab_interrupted.stdout
+  delegate_to: localhost
+  vars: {ansible_connection: local, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
+
+- name: Let the servers of c3 start again
+  ansible.builtin.systemd_service:
+    name: "{{ item }}"
+    masked: false
+  loop: *servers
+  delegate_to: c3
 
 - name: Recreate the members of c3
   ansible.builtin.include_tasks: operate.yml

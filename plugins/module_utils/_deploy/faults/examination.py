@@ -132,6 +132,7 @@ def describe_chassis(run: Run, examination: Examination, release: str) -> dict[s
         "wrong_hostname": daemon_findings.has_wrong_hostname(state),
         "encaps": [encap._asdict() for encap in sorted(registration.encaps)],
         "peers": len(peers),
+        "bfd_peers": sorted(name for name, peer in peers.items() if peer.monitored),
         "bfd_down": sorted(name for name, peer in peers.items() if peer.is_bfd_down and not peer.has_failed),
         "encrypted": tunnels.encrypted(local.interfaces),
         "no_link": [interface["name"] for interface in uplinks if _has_no_link(interface)],

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator, Sequence
 from ..._base.address_ranges import PRIVATE
 from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn.failover import ADD_THIRD_CHASSIS, stop_together
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.tables.known_bugs import NO_ANSWER_WITH_EDNS
 from ..._ovn.tables.releases import northd_version, older, parse_version
@@ -56,15 +57,12 @@ def _unmapped_network(key: str, segment: Segment, chassis: Sequence[ChassisNetwo
 
 
 def _no_failover(gateways: list[str], chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
-    """Warn if the two chosen gateways are the whole site.
-
-    A gateway that reaches no other chassis assumes that it is cut off, and stops.
-    """
-    if len(gateways) == 2 and {host.name for host in chassis} == set(gateways):
+    """Warn if the two chosen gateways are the whole site. Only `health` sees where the workloads will run."""
+    if stop_together(gateways, [host.name for host in chassis]):
         active, standby = gateways
         yield (
             f"uplink: the gateways {active} and {standby} are the only chassis, so the uplink stops if either of "
-            f"them fails; add a third chassis, or set uplink.chassis to [{active}], or to both if you accept that"
+            f"them fails; {ADD_THIRD_CHASSIS}. Or set uplink.chassis to [{active}], or to both if you accept that"
         )
 
 

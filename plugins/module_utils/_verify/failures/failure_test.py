@@ -13,6 +13,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
 from ..._base.program.daemons import DaemonFailed
+from ..._ovn.failover import ADD_THIRD_CHASSIS
 from ..._ovn.graph.routers import UplinkPort
 from ..._ovn.southbound.read import HA_CHASSIS, HA_GROUPS, candidates, native_rows
 from ..copy.conversation import ConversationResult, Question
@@ -301,7 +302,7 @@ class FailureTest:
             (last,) = running
             return (
                 f"{last} is the only chassis left, "
-                "and stops since it assumes that it has lost its own links; use a third chassis"
+                f"and stops since it assumes that it has lost its own links; {ADD_THIRD_CHASSIS}"
             )
         is_uplink = port.name.removeprefix("cr-") == service.uplink.port
         if is_uplink and port.active in running and service.uplink.physical not in running[port.active]:

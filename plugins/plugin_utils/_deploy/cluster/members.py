@@ -50,7 +50,7 @@ def prepare(
                 "run northbound.ovn.remove."
             )
         for host in result["aside"]:
-            why = "the file is damaged" if seen[host]["storage"] == "broken" else "the host no longer has its address"
+            why = _why_aside(seen[host])
             result["notes"].append(
                 f"{database}: the member on {host} will be stopped and its file moved aside, because {why}."
             )
@@ -108,7 +108,9 @@ def _plan_removal(
     member = seen.get(host)
     sid = None
     addresses = {address}
-    if member and _cannot_leave(member, address):
+    if member and (
+        _cannot_leave(member, address) or (operation == "replace" and _has_not_joined(member, seen, status))
+    ):
         sid = _sid(member)
         result["aside"].append(host)
         result["remove"] += [server["sid"] for server in status["servers"] if server["sid"] == sid]
@@ -131,6 +133,20 @@ def _cannot_leave(member: Member, address: str) -> bool:
     if member["storage"] == "broken":
         return True
     return bool(member["storage"] == "clustered" and member["stranded"] and member["address"] != address)
+
+
+def _has_not_joined(member: Member, seen: Mapping[str, Member], status: Mapping[str, Any]) -> bool:
+    """Whether a stopped server has a file for this cluster, which does not list it, as after an interrupted run."""
+    if member["storage"] != "clustered" or member["status"]:
+        return False
+    is_listed = any(server["sid"] == _sid(member) for server in status["servers"])
+    return not is_listed and any(other["status"] and other["cid"] == member["cid"] for other in seen.values())
+
+
+def _why_aside(member: Member) -> str:
+    if member["storage"] == "broken":
+        return "the file is damaged"
+    return "the host no longer has its address" if member["stranded"] else "the cluster does not list it"
 
 
 def _refuse_disconnected(host: str, member: Member) -> None:

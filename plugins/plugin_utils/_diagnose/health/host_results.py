@@ -137,6 +137,7 @@ class ChassisState(NamedTuple):
     tunnel_addresses: list[str]
     missing_addresses: Sequence[str]
     encrypted: bool
+    bfd_peers: Sequence[str]
     bfd_down: Sequence[str]
     mtu: Optional[ChassisMtu]
     # Physical networks
@@ -164,6 +165,7 @@ class ChassisState(NamedTuple):
             tunnel_addresses=[encap["ip"] for encap in chassis["encaps"]],
             missing_addresses=chassis["missing_addresses"],
             encrypted=chassis["encrypted"],
+            bfd_peers=chassis.get("bfd_peers", ()),
             bfd_down=chassis.get("bfd_down", ()),
             mtu=ChassisMtu.parse(chassis["mtu"]) if chassis["mtu"] else None,
             no_link=chassis["no_link"],

@@ -11,6 +11,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import (
     nbctl,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.failover import ADD_THIRD_CHASSIS, stop_together
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.learned_routes import REMEDY
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.known_bugs import (
     AGING_LOSES_PACKETS,
@@ -53,6 +54,28 @@ def check_standby_gateways(report: HealthReport, site: CheckedSite) -> None:
                 commands.append(nbctl("lrp-set-gateway-chassis", single.port, available[0], "0"))
         text = f"the router has only the gateway {single.chassis}, although {few(available)} could be its standby."
         report.warning(About.ROUTERS, f"{text} {remedy}", single.router, commands=commands)
+
+
+def check_failover(report: HealthReport, site: CheckedSite) -> None:
+    """Warn about routers whose two gateway chassis have BFD sessions only with each other."""
+    registry = site.registry.value
+    if registry is None:
+        return
+    gateways: dict[str, list[str]] = {}  # by port
+    bfd_peers: dict[str, set[str]] = {}
+    for chassis in registry.chassis:
+        state = site.chassis.ok.get(site.inventory.host_of_chassis.get(chassis.name, ""))
+        for role in chassis.gateways:
+            gateways.setdefault(role.port, []).append(chassis.name)
+            bfd_peers.setdefault(role.port, set()).update(state.bfd_peers if state else ())
+
+    for port, names in gateways.items():
+        if stop_together(names, bfd_peers[port]):
+            text = (
+                f"it stops if either {' or '.join(sorted(names))} fails, because they have BFD sessions only with "
+                f"each other; {ADD_THIRD_CHASSIS}."
+            )
+            report.warning(About.ROUTERS, text, site.gateway_titles.get(port, port))
 
 
 def check_mac_aging(report: HealthReport, site: CheckedSite) -> None:

@@ -139,7 +139,8 @@ class DatabaseServers:
     @property
     def serves(self) -> bool:
         """Whether clients can use the database. Members notice a lost quorum only after an election timer or two."""
-        if self.is_clustered and self.size - len(self.faults) < quorum(self.size):
+        non_members = max(len(self.hosts) - self.size, 0)  # removed, or not joined yet
+        if self.is_clustered and self.size - max(len(self.faults) - non_members, 0) < quorum(self.size):
             return False
         return bool(self.connected)
 

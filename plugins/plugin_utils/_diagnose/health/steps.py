@@ -83,6 +83,7 @@ STEPS = (
     next_hops.check_next_hops,
     rules.check_rules_can_be_parsed,
     routers.check_standby_gateways,
+    routers.check_failover,
     routers.check_route_learning,
     ports.check_address_conflicts,
     # Integrations

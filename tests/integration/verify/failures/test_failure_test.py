@@ -206,7 +206,8 @@ def test_two_chassis(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     standby = result["failures"][0]
     assert standby["name"] == "gw2 fails"
     reason = (
-        "gw1 is the only chassis left, and stops since it assumes that it has lost its own links; use a third chassis"
+        "gw1 is the only chassis left, and stops since it assumes that it has lost its own links; "
+        "add a third chassis that is a gateway of the router, or that runs one of its workloads"
     )
     assert {entry["reason"] for entry in standby["services"]} == {reason}
 

@@ -1150,3 +1150,22 @@ def test_change_that_waits_for_a_frozen_northd() -> None:
     text = " ".join(report(hosts)["lines"])
     assert "are stalled" in text
     assert "Southbound was not tested" not in text
+
+
+def test_removed_member_does_not_count_against_the_quorum() -> None:
+    hosts = site()
+    stop(hosts, "c3", file="missing")
+    for host in ("c1", "c2"):
+        for result in hosts[host]["databases"]["results"]:
+            del result["cluster"]["status"]["servers"][2:]
+    text = "\n".join(problems(hosts))
+    assert "replace_member -e ovn_host=c3" in text
+    assert "no quorum" not in text
+
+
+@pytest.mark.parametrize("others", [[], ["h3"]], ids=["idle", "with a workload"])
+def test_failover_needs_a_third_bfd_peer(others: list[str]) -> None:
+    hosts = site()
+    put(hosts, "h1.controller.chassis.bfd_peers", ["h2", *others])
+    put(hosts, "h2.controller.chassis.bfd_peers", ["h1", *others])
+    assert ("it stops if either h1 or h2 fails" in str(report(hosts)["warnings"])) is not bool(others)
