@@ -38,6 +38,7 @@
         prune_limit: "{{ '' if ovn_apply_prune_limit | default('') is none else ovn_apply_prune_limit | default('') }}"
         only_own: "{{ ovn_apply_only_own | default(false) }}"
         repository: "{{ ovn_documents_repository | default('', true) }}"
+        probe_uplinks: "{{ ovn_apply_probe_uplinks | default(true) | string | lower not in ['false', 'no', 'off', '0'] }}"
         wait: "{{ ovn_apply_wait | default('hv', true) }}"
         comment: "{{ ovn_apply_comment | default(awx_project_revision | default(''), true) }}"
         protect_running: "{{ ovn_protect_running | default(false) }}"

@@ -155,3 +155,12 @@ def test_verdicts_of_probes(
     assert words in str(answer.lines)
     differs = run_module("network", {**site.remotes, **shop()}, check=True, warnings=True)["changed"]
     assert differs is not bool(answer.failure)
+
+
+def test_answer_names_what_was_not_probed(runs: RepositoryRuns) -> None:
+    for vlan in (20, 21):
+        lab = {"name": "lab", "subnets": {"lan": {"cidr": "10.9.0.0/24", "physical": "storage", "vlan": vlan}}}
+        runs.commit(lab, shop(uplink={**UPLINK, "vlan": vlan}))
+        lines = runs.apply(wait="sb", probe_uplinks=False).lines
+    assert "Not tested in the physical network: the subnet lan of lab." in lines
+    assert "Not tested in this run: the next hop 192.0.2.254 in VLAN 21 of public for shop." in lines

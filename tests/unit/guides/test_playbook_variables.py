@@ -158,6 +158,7 @@ NOT_ASKED |= {
     "ovn_documents_repository",
     "ovn_apply_only_own",
     "ovn_protect_running",
+    "ovn_apply_probe_uplinks",
     "ovn_drift_trusted",
     "ovn_owners",
     "ovn_expectations",

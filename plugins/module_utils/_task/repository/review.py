@@ -17,7 +17,7 @@ from ..._manage.topology.journal import time_of
 from ..._manage.topology.record import last_change
 from ..manage_document import result_of
 from .task import RepositoryTask
-from .uplinks import changed_uplinks
+from .uplinks import changed_uplinks, unprobed_changes
 
 Result = dict[str, Any]
 
@@ -34,7 +34,8 @@ def review(task: RepositoryTask) -> Result:
     plan = plan_in_any_order(task.new_review, task.documents(task.params["prune_limit"]))
     if task.params["backup"]:
         _check_backups(task, plan)
-    result = {**_described(task, plan), **_compared_digests(task, plan), "uplinks": list(changed_uplinks(task, plan))}
+    result = {**_described(task, plan), **_compared_digests(task, plan)}
+    result.update(uplinks=list(changed_uplinks(task, plan)), unprobed=list(unprobed_changes(task, plan)))
     if not task.params["test"] or result["errors"] or result["unreviewed"] or result["incomplete"]:
         return result
 

@@ -23,6 +23,7 @@ from ..._ovn.southbound.read import native_rows
 from ..module import southbound
 from .task import RepositoryTask
 
+_ROUTES = "Logical_Router_Static_Route"
 _LOCALNETS = Select(PORTS, (("type", "==", "localnet"),), ("_uuid", "options", "tag_request"))
 
 
@@ -47,6 +48,25 @@ def changed_uplinks(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[dict
                     "chassis": sorted({*before.chassis, *after.chassis}),
                     "is_unmapped": _is_unmapped(task, new.network, after.chassis),
                 }
+
+
+def unprobed_changes(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[str]:
+    """Name the other changes whose success depends on the physical network."""
+    for owner in plan.changing:
+        outcome = plan.changes[owner].outcome
+        if not outcome.plans[-1].ownership.is_network:
+            if any(change.before and change.entity.table == _ROUTES for change in outcome.changes):
+                yield f"the routes of {owner}"
+            continue
+
+        task.restart_timeout(plan.staged)
+        after, before = (
+            read_stored_network(client, owner, with_workloads=False) for client in (plan.staged, task.client)
+        )
+        for name, new in after.subnets.items():
+            old = before.subnets.get(name, new)
+            if new.physical and (old.physical, old.vlan, old.gateway) != (new.physical, new.vlan, new.gateway):
+                yield f"the subnet {name} of {owner}"
 
 
 def _read_uplink(client: Client, owner: str) -> _Uplink:

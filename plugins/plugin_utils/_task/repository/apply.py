@@ -24,6 +24,8 @@ from .settings import names_in
 from .site import DocumentSite, Result, RunAnswer, StepFailed
 from .uplink_probes import judge_uplinks, untested_lines
 
+_WITHOUT_PROBES = "If the new next hop will only come up later, add: -e ovn_apply_probe_uplinks=false"
+
 
 @dataclass(frozen=True)
 class ApplySettings:
@@ -40,6 +42,7 @@ class ApplySettings:
     comment: str
     protect_running: Any = False
     allow_interruptions: Any = ()
+    probe_uplinks: bool = True
 
 
 class ApplyRun:
@@ -68,7 +71,7 @@ class ApplyRun:
             return report.not_written(result, "If northbound.ovn.drift finds no difference, it was written.")
         if "rollback" in result["outcome"]:
             return self._rolled_back(result["outcome"])
-        if planned["uplinks"] and self._settings.wait != "none":
+        if planned["uplinks"] and self._settings.wait != "none" and self._settings.probe_uplinks:
             self.pending = {"uplinks": planned["uplinks"], "written": result["outcome"]}
         return self._applied(planned, result["outcome"])
 
@@ -79,7 +82,7 @@ class ApplyRun:
         if not verdicts.dead:
             return RunAnswer([*first_step["lines"], *verdicts.notes])
 
-        written = {**pending["written"], "error": "\n".join(verdicts.dead)}
+        written = {**pending["written"], "error": "\n".join([*verdicts.dead, _WITHOUT_PROBES])}
         result = self._site.roll_back(written, wait=self._settings.wait, **self._options())
         if result.get("failed"):
             rollback = {"restored": [], "overtaken": [], "error": result["msg"]}
@@ -149,6 +152,8 @@ class ApplyRun:
         notes += [*report.unresponsive_lines(outcome), *tested_lines(test, len(self._settings.expectations))]
         if outcome.get("detached"):
             notes.append(f"The tests assumed that these ports will be attached: {few(outcome['detached'])}")
+        if planned["unprobed"]:
+            notes.append(f"Not tested in the physical network: {', '.join(planned['unprobed'])}.")
         if not self.pending:
             notes += untested_lines(planned["uplinks"])
         return [*notes, *interruption_lines(interruptions_in(planned))]
