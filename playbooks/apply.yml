@@ -28,37 +28,39 @@
   vars:
     __ovn_timeout: {timeout: "{{ ovn_apply_timeout | default(120) }}"}
     __ovn_check_limit: "{{ (__ovn_repository.content.documents | length + 2) * (__ovn_timeout.timeout | int + 30) }}"
-  module_defaults:
-    northbound.ovn.repository:
-      content: "{{ __ovn_repository.content }}"
-      given:
-        diff: "{{ ansible_diff_mode }}"
-        expectations: "{{ ovn_expectations | default([]) }}"
-        digest: "{{ ovn_apply_digest | default('', true) }}"
-        prune_limit: "{{ '' if ovn_apply_prune_limit | default('') is none else ovn_apply_prune_limit | default('') }}"
-        only_own: "{{ ovn_apply_only_own | default(false) }}"
-        repository: "{{ ovn_documents_repository | default('', true) }}"
-        probe_uplinks: "{{ ovn_apply_probe_uplinks | default(true) | string | lower not in ['false', 'no', 'off', '0'] }}"
-        wait: "{{ ovn_apply_wait | default('hv', true) }}"
-        comment: "{{ ovn_apply_comment | default(awx_project_revision | default(''), true) }}"
-        protect_running: "{{ ovn_protect_running | default(false) }}"
-        allow_interruptions: "{{ ovn_allow_interruptions | default([], true) }}"
-      defaults:
-        topology: "{{ __ovn_topology | combine(__ovn_timeout) }}"
-        reachability: "{{ __ovn_tests | combine(__ovn_timeout, {'answer_by': ovn_apply_answer_by | default('auto', true)}) }}"
   tasks:
     - name: Apply the documents
       block:
-        - name: Compare, test and apply the documents
-          northbound.ovn.repository:
-            step: apply
-          register: __ovn_outcome
-          diff: true # a change of others that prevents a rollback is shown also without --diff
-          timeout: "{{ __ovn_check_limit if ansible_check_mode else 0 }}" # no limit may end a run between its change and the rollback
+        - name: Change and test the site
+          module_defaults: # not for the rescue, which must work even if one of these variables is wrong
+            northbound.ovn.repository:
+              content: "{{ __ovn_repository.content }}"
+              given:
+                diff: "{{ ansible_diff_mode }}"
+                expectations: "{{ ovn_expectations | default([]) }}"
+                digest: "{{ ovn_apply_digest | default('', true) }}"
+                prune_limit: "{{ '' if ovn_apply_prune_limit | default('') is none else ovn_apply_prune_limit | default('') }}"
+                only_own: "{{ ovn_apply_only_own | default(false) }}"
+                repository: "{{ ovn_documents_repository | default('', true) }}"
+                probe_uplinks: "{{ ovn_apply_probe_uplinks | default(true) | string | lower not in ['false', 'no', 'off', '0'] }}"
+                wait: "{{ ovn_apply_wait | default('hv', true) }}"
+                comment: "{{ ovn_apply_comment | default(awx_project_revision | default(''), true) }}"
+                protect_running: "{{ ovn_protect_running | default(false) }}"
+                allow_interruptions: "{{ ovn_allow_interruptions | default([], true) }}"
+              defaults:
+                topology: "{{ __ovn_topology | combine(__ovn_timeout) }}"
+                reachability: "{{ __ovn_tests | combine(__ovn_timeout, {'answer_by': ovn_apply_answer_by | default('auto', true)}) }}"
+          block:
+            - name: Compare, test and apply the documents
+              northbound.ovn.repository:
+                step: apply
+              register: __ovn_outcome
+              diff: true # a change of others that prevents a rollback is shown also without --diff
+              timeout: "{{ __ovn_check_limit if ansible_check_mode else 0 }}" # no limit may end a run between its change and the rollback
 
-        - name: Test the changed uplinks
-          ansible.builtin.include_tasks: tasks/changed_uplinks.yml
-          when: __ovn_outcome.pending | length > 0
+            - name: Test the changed uplinks
+              ansible.builtin.include_tasks: tasks/changed_uplinks.yml
+              when: __ovn_outcome.pending | length > 0
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml

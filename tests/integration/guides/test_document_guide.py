@@ -20,6 +20,7 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
 from ansible_collections.northbound.ovn.tests.support.hostile import NEWEST_CORE, OLDEST_CORE, Trap, play
+from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_gateways, team
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbook_output import answer_of
@@ -269,6 +270,21 @@ def test_short_form(repository: Repository, nb: Ovsdb, directory: Path) -> None:
     repository.edit("documents/lab/network.yml", "workloads: {lab-1: {}}", "")
     removed = repository.play("apply", "--diff", ovn_owner="lab", ovn_expectations=[])
     assert (removed.count("\n- workload lab-1"), removed.count("the task removes workloads: lab-1")) == (1, 1)
+
+
+def test_changed_uplink_with_an_unreachable_gateway(repository: Repository, sb: Ovsdb) -> None:
+    repository.core = OLDEST_CORE
+    repository.variables |= {"ovn_owner": "lab", "ovn_expectations": []}
+    (repository.path / "inventory/chassis.yml").write_text(
+        "ovn_chassis: {hosts: {unreachable: {ansible_ssh_common_args: -o ProxyCommand=/bin/false}}}"
+    )
+    add_gateways(sb, "unreachable")
+    Networks(repository.nb, sb).apply(team("lab"))
+
+    (repository.path / "documents/lab").mkdir()
+    repository.add("lab", team("lab", uplink={**UPLINK, "vlan": 20}))
+    repository.play("apply")
+    assert "lab: the next hop 192.0.2.254 in VLAN 20 of public could not be tested." in repository.answer
 
 
 def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
