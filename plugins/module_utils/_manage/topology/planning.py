@@ -234,7 +234,8 @@ class _Planning:
         self._current.warnings += warnings(client, gone, self._rewritten_columns())
         is_network = ownership.is_network or removes_subnets(self._plan.changes)
         self._plan.stopped_ports = running_ports(client, self._removed, only_workloads=is_network)
-        if self._plan.stopped_ports and not ownership.is_network:  # a network reports its interruptions
+        reports_interruptions = is_network and (ownership.derived or ownership.restored)
+        if self._plan.stopped_ports and not reports_interruptions:
             self._current.warnings.append(
                 f"prune removes ports that are up, so their traffic stops: {few(self._plan.stopped_ports)}"
             )

@@ -37,7 +37,7 @@ def named_rows(lab: Lab) -> set[tuple[str, str]]:
 @pytest.mark.slow
 @pytest.mark.parametrize("commit", ["84bb8c02", "98548c96"])
 def test_applying_the_same_definition(directory: Path, commit: str) -> None:
-    networks = json.loads((ROOT / f"tests/support/northbounds/networks-{commit}.json").read_text())
+    networks = json.loads((ROOT / f"tests/support/stored_networks/networks-{commit}.json").read_text())
     addresses = networks[0]["addresses"]
     targets = [addresses["workloads"]["db-1"][1], addresses["load_balancers"]["sql"][0]]
     with ExitStack() as stack:

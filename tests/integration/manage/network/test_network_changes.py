@@ -71,7 +71,7 @@ EDITS: list[tuple[dict[str, Any], list[str]]] = [
     ),
     (
         {"workloads/web-1": None, "workloads/www": {**BANK["workloads"]["web-1"], "was": "web-1"}},
-        ["~ workload www: renamed from web-1"],
+        ["~ workload www: renamed from web-1; port www (was web-1)"],
     ),
     (
         {"workloads/ssh": None, "workloads/jump": {**BANK["workloads"]["ssh"], "was": "ssh"}},
@@ -448,7 +448,7 @@ def test_random_changes(site: Networks, seed: int) -> None:
         assert bool(lines) is result["changed"]
         assert not any(map(ROW_LINE.match, lines)), lines
         for new, old in renamed.items():
-            assert f"~ workload {new}: renamed from {old}" in lines
+            assert f"~ workload {new}: renamed from {old}; port {new} (was {old})" in lines
         if lines:
             assert_inverse(lines, lines_of_undo(site, "a"))
 

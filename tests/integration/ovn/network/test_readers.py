@@ -90,8 +90,9 @@ def test_running_site(site: Site, name: str) -> None:
     assert f"DNS query filter of network {name}" in explain("web-1", "192.0.2.53", 53, "udp")
     assert "outside key" in explain("admin", "192.0.2.200", 80)
 
-    (loss,) = warning_texts(networks.apply({**options, **definition(name, SSH, exception)}, check=True))
+    loss, _backup = warning_texts(networks.apply({**options, **definition(name, SSH, exception)}))
     assert f"my-web (drops {DENY_TEXT})" in loss
+    networks.undo(name)  # restores the deny rule, which the next undo removes
     removal = " ".join(warning_texts(networks.undo(name)))
     assert DENY_TEXT in removal
     assert not GENERATED.search(removal), removal
