@@ -1,7 +1,7 @@
 ---
 # For an operation that changes something before it issues certificates: fail now if it could not issue them.
 - name: Read the CA certificate
-  ansible.builtin.import_tasks: read_ca.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read_ca.yml"
 
 - name: Look for the certificate of each host
   ansible.builtin.stat:
