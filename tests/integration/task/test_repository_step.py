@@ -140,6 +140,11 @@ def test_check_mode_writes_nothing(runs: RepositoryRuns, site: Networks) -> None
     assert not site.tables()
 
 
+def test_renamed_subnet_leaves_its_peer(runs: RepositoryRuns, site: Networks) -> None:
+    runs.commit(network("blue", "red"), network("red", "blue"))
+    apply_and_undo(runs, site, network("blue", subnet="apps"))
+
+
 def test_part_of_a_reviewed_change(runs: RepositoryRuns) -> None:
     runs.commit(network("blue"), network("red"))
     runs.apply()

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from itertools import product
 from typing import Any, NamedTuple
 
 from ..._base.errors import InvalidValue
@@ -198,10 +199,11 @@ class ExactState:
         """Return names for those referenced rows that others have marked, and that no document of the owner has set."""
         self._known.update(describe(self._client, ref.table, [uuid for uuid in uuids if uuid not in self._known]))
         table = node.kind.entity.table
+        holders = {node.label, node.row.values.get("name") if node.row else None}  # they differ in a rename
         names = []
         for uuid in uuids:
             target = self._known.get(uuid, OwnedRow(uuid))
-            is_claimed = any((table, node.label, column, name) in self._claims for name in (target.label, uuid))
+            is_claimed = not self._claims.isdisjoint(product([table], holders, [column], [target.label, uuid]))
             if target.is_marked and target.owner != self._owner and not is_claimed:
                 names.append(self._name_for(ref.table, target.label, uuid))
         return names
