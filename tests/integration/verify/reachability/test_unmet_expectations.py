@@ -44,7 +44,7 @@ SHOP = {
     },
     "document": {"port_groups": [{"name": "raw", "ports": ["old"], "acls": ACLS}]},
 }
-RULE = 'rule "tcp 5433 from group web" of group db'
+RULE = 'rule "tcp 5433 from group web" of group shop/db'
 ENDINGS = {
     f"No rule of db-1's security groups (db) allows tcp 5432 from web-1. The {RULE} comes nearest, "
     "but it is not for tcp 5432.": expect("allow", "web-1", "db-1", 5432),
@@ -56,7 +56,7 @@ ENDINGS = {
     "no route to the destination, or only a discard route": expect("allow", "job", "10.9.0.9", 22),
     f"delivered to db-1. The {RULE} allows it.": expect("deny", "web-1", "db-1", 5433),
     "delivered to job. No rule stops it.": expect("deny", "old", "job", 22),
-    'from group web" of group db allows it': {
+    'from group web" of group shop/db allows it': {
         "expect": "deny",
         "from": {"groups": ["web"]},
         "to": {"groups": ["db"]},
