@@ -48,7 +48,7 @@
   loop: &servers [ovn-ovsdb-server-nb, ovn-ovsdb-server-sb]
   delegate_to: c3
 
-- name: Let a run end after it has removed the old members
+- name: Run replace_member, which fails after removing the old members
   ansible.builtin.command:
     argv: "{{ ['ansible-playbook', 'northbound.ovn.replace_member', '-eovn_host=c3'] + lab_inventories + ['--inventory=members/three.yml'] }}"
     chdir: "{{ playbook_dir }}"
@@ -58,7 +58,7 @@
   delegate_to: localhost
   vars: {ansible_connection: local, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
 
-- name: Let the servers of c3 start again
+- name: Unmask the servers of c3
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     masked: false

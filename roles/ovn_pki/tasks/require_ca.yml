@@ -3,7 +3,7 @@
 - name: Read the CA certificate
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/read_ca.yml"
 
-- name: Look for the certificate of each host
+- name: Check whether the host has a certificate
   ansible.builtin.stat:
     path: "{{ ovn_pki_certificate }}"
   register: __ovn_pki_own

@@ -164,7 +164,9 @@ class StagedClient(Client):
                     yield {"op": "mutate", "table": column.table, "where": where, "mutations": [mutation]}
 
     def _weak_columns(self, targets: set[str]) -> Iterator[SchemaColumn]:
-        for table in self.schema.tables() if targets else ():
+        if not targets:
+            return
+        for table in self.schema.tables():
             for name in self.schema.columns(table):
                 column = self.schema.column(table, name)
                 if column.ref_table in targets and not column.is_strong and (column.is_set or column.is_optional):

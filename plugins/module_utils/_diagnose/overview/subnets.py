@@ -86,8 +86,9 @@ def _cidrs(site: NorthboundRows, switch: Switch) -> list[SubnetRange]:
     """Return the subnets that any row of a switch names."""
     prefix = switch.config.get("ipv6_prefix", "").partition("/")[0]
     marked = subnet_marks(switch.row["external_ids"])
+    marked_cidrs = marked.cidrs if marked else []
     texts = [
-        *(marked.cidrs if marked else ()),
+        *marked_cidrs,
         switch.config.get("subnet", ""),
         f"{prefix}/64",
         *(row["cidr"] for row in _dhcp(site, switch)),

@@ -14,7 +14,7 @@ from contextlib import closing, suppress
 
 from ..._base.errors import ConnectFailed, InvalidValue, Timeout, few
 from ..._base.ovsdb.client import Client, Select
-from .wait import LISTED, WHAT, synchronise, wait_for
+from .wait import LISTED, WHAT, late_chassis, synchronise, wait_for
 
 _PAUSE = 0.2  # seconds between two reads
 
@@ -52,11 +52,10 @@ def wait_for_others(northbound: Client, southbound: Callable[[], Client], level:
                 remedy="check ovn-controller there",
                 column="hv_cfg",
             )
-        time.sleep(_PAUSE)
+        time.sleep(_PAUSE)  # hv_cfg stands still while any chassis is down, so the Northbound cannot wait for us
     return target
 
 
 def _behind(southbound: Callable[[], Client], target: int) -> set[str]:
     with closing(southbound()) as client:
-        (rows,) = client.select(Select("Chassis_Private", (("nb_cfg", "<", target),), ("name",)))
-    return {row["name"] for row in rows}
+        return set(late_chassis(client, target))

@@ -233,7 +233,7 @@ def _late(counter: Counter, column: str, target: int, southbound: Callable[[], C
         return timeout(problem, remedy=remedy)
     try:
         with closing(southbound()) as client:
-            late = late_chassis(client, target)
+            late = sorted(f"{name} (nb_cfg {number})" for name, number in late_chassis(client, target).items())
     except OvsdbError as e:
         return timeout(f"{problem}; cannot read which ones: {e.message}")
     if not late:
@@ -244,7 +244,7 @@ def _late(counter: Counter, column: str, target: int, southbound: Callable[[], C
     )
 
 
-def late_chassis(southbound: Client, target: int) -> list[str]:
-    """Return the names of the chassis that have not reached `target`, with their numbers."""
-    rows = southbound.select(Select("Chassis_Private", (("nb_cfg", "<", target),), ("name", "nb_cfg")))[0]
-    return sorted(f"{row['name']} (nb_cfg {row['nb_cfg']})" for row in rows)
+def late_chassis(southbound: Client, target: int) -> dict[str, int]:
+    """Return the chassis that have not reached `target`, each with its number."""
+    (rows,) = southbound.select(Select("Chassis_Private", (("nb_cfg", "<", target),), ("name", "nb_cfg")))
+    return {row["name"]: row["nb_cfg"] for row in rows}

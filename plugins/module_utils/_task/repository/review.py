@@ -54,7 +54,7 @@ def _check_backups(task: RepositoryTask, plan: RepositoryPlan) -> None:
 
 
 def _compared_digests(task: RepositoryTask, plan: RepositoryPlan) -> Result:
-    """Return the owners whose change nobody reviewed, and whether a reviewed change is neither planned nor written."""
+    """Return the owners with unreviewed changes, and whether part of the reviewed change is missing."""
     if not task.params["digest"] or not plan.changing:
         return {"unreviewed": [], "incomplete": False}
 

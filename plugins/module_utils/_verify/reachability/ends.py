@@ -162,8 +162,9 @@ class Ends:
         row = self.names.find(WORKLOAD, name, where)[0]
         floating_ips: list[PublicEndpoint] = []
         workload = workload_marks(row["external_ids"])
-        for word in workload.floating_ips if workload else ():
-            floating_ips += endpoints(word, None)
+        if workload:
+            for address in workload.floating_ips:
+                floating_ips += endpoints(address, None)
         if not floating_ips:
             raise NotFound(
                 f'the workload "{name}" has no floating IP',

@@ -21,7 +21,7 @@ _UNSET = False  # how the playbooks pass a guard that is not defined
 
 
 def names_in(value: Any) -> list[str]:
-    """Return the names in a list, or in a text with commas."""
+    """Return the names in a list or a comma-separated string."""
     items = value if isinstance(value, (list, tuple)) else str(value).split(",")
     return list(dict.fromkeys(name for item in items if (name := str(item).strip())))
 

@@ -191,6 +191,12 @@ def _offline(old: Reliance, new: Reliance, host: Collection[str]) -> Iterator[Br
 
 def _stale_lease(old: Reliance, new: Reliance) -> Iterator[Break]:
     until = "until it gets a new DHCP lease" if new.has_dhcp else "until you reconfigure it"
+    yield from _stale_routes(old, new, until)
+    yield from _changed_dhcp(old, new, until)
+    yield from _stale_dns(old, new, until)
+
+
+def _stale_routes(old: Reliance, new: Reliance, until: str) -> Iterator[Break]:
     if new.gateways is not None and (lost := _lost(old.gateways or (), new.gateways)):
         effect = f"its gateway {lost} disappears, so it reaches only its subnet {until}"
         yield Break("gateways", effect, f"set the subnet's `gateway` to {lost}")
@@ -198,6 +204,9 @@ def _stale_lease(old: Reliance, new: Reliance) -> Iterator[Break]:
         released = AddressRanges.of_texts(old.cidrs) - AddressRanges.of_texts(new.cidrs)
         if hidden := released & AddressRanges.of_texts(new.routed_cidrs):
             yield Break("cidrs", f"it looks for {few(hidden.cidrs())} in its own subnet {until}")
+
+
+def _changed_dhcp(old: Reliance, new: Reliance, until: str) -> Iterator[Break]:
     if old.has_dhcp and not new.has_dhcp:
         effect = "DHCP is turned off, so it loses its address when its lease expires"
         yield Break("has_dhcp", effect, "configure the address in the guest first")
@@ -206,6 +215,9 @@ def _stale_lease(old: Reliance, new: Reliance) -> Iterator[Break]:
     if old.mtu and new.mtu and new.mtu < old.mtu:
         effect = f"its MTU drops to {new.mtu}, so its larger packets can be lost {until}"
         yield Break("mtu", effect, f"set the subnet's `mtu` to {old.mtu}")
+
+
+def _stale_dns(old: Reliance, new: Reliance, until: str) -> Iterator[Break]:
     if old.dns and new.resolvers is not None and set(old.dns).isdisjoint(new.resolvers):
         effect = f"it may no longer query {', '.join(old.dns)}, so it resolves no names {until}"
         yield Break("dns", effect, "list both the old and the new server for one lease time")
