@@ -330,6 +330,11 @@ class AddressModel:
 
     def routers(self, table: Table) -> list[RouterAddresses]:
         """Return the enabled ones of some routers."""
+        ports: list[str] = []
+        for uuid in table.keys() - self._routers.keys():
+            ports += table[uuid].get("ports") or ()
+        self.rows.get(ROUTER_PORT, ports)  # reads all of them at once
+
         for uuid, row in table.items():
             if uuid not in self._routers:
                 self._routers[uuid] = RouterAddresses(self.rows, uuid, row)
@@ -341,7 +346,7 @@ class AddressModel:
         :param tables: those in which the rows of all these routers are read at once.
         """
         links = [link for uuid, link in switch.links.items() if switch.is_enabled(uuid)]
-        self.rows.find(ROUTER, "ports", [link.uuid for link in links])  # reads all of them at once
+        self.routers(self.rows.find(ROUTER, "ports", [link.uuid for link in links]))  # reads all of them at once
         attached = []
         for link in links:
             for router in self.routers(self.rows.find(ROUTER, "ports", [link.uuid])):

@@ -84,7 +84,7 @@ def scope_of(site: AddressModel, listed: Uuids, follow: bool) -> ConflictScope:
         losing = scope.emptied.union(rows.find(SWITCH, "ports", readdressed))  # these switches can lose addresses
         scope.balancing.update(losing)
         for switch in site.switches(rows.get(SWITCH, scope.switches)):
-            scope.links.update(_concerned_links(switch, written[PORT], switch.uuid in losing))
+            scope.links.update(_concerned_links(switch, written[PORT], named[ROUTER_PORT], switch.uuid in losing))
     else:
         for switch in site.switches(rows.get(SWITCH, scope.switches)):
             named[NAT].update(_rules_with_addresses_of(rows, switch, written[PORT]))
@@ -123,13 +123,18 @@ def _concerned_switches(site: AddressModel, written_ports: set[str], named: Uuid
     return switches.union(rows.find(SWITCH, "ports", served_ports), site.switches_at(link_names))
 
 
-def _concerned_links(switch: Switch, written_ports: set[str], loses_addresses: bool) -> list[str]:
-    """Return the router ports of a switch at which NAT rules and load balancers are judged."""
+def _concerned_links(switch: Switch, written_ports: set[str], own_links: set[str], loses_addresses: bool) -> list[str]:
+    """Return the router ports of a switch at which NAT rules and load balancers are judged.
+
+    Judging one of them compares all addresses in the switch, so a shared uplink needs only the task's own.
+    """
+    links = [link.uuid for link in switch.links.values()]
     written = written_ports.intersection(switch.ports)
-    only_routers = bool(written) and written.issubset(switch.links)  # judging one compares its addresses with all
-    if loses_addresses or (switch.has_unknown_hosts and not only_routers):
-        return [link.uuid for link in switch.links.values()]
-    return [link.uuid for port, link in switch.links.items() if port in written_ports]
+    if loses_addresses or (switch.has_unknown_hosts and not written.issubset(switch.links)):
+        return links
+    if switch.has_unknown_hosts and not written:
+        return [uuid for uuid in links if uuid in own_links] or links
+    return [link.uuid for port, link in switch.links.items() if port in written]
 
 
 def _rules_with_addresses_of(rows: AddressRows, switch: Switch, ports: set[str]) -> Table:

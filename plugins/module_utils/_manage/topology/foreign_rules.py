@@ -63,9 +63,10 @@ def foreign_rules(client: Client, owners: Collection[str], elsewhere: frozenset[
         return []
     columns = ("name", "ports", "acls", "external_ids")
     switches, groups = native_rows(client, Select("Logical_Switch", (), columns), Select("Port_Group", (), columns))
+    acls: dict[str, Row] = {}
     rules = []
     for owner in owners:
-        view = _OwnerView(client, owner, switches, groups)
+        view = _OwnerView(client, owner, switches, groups, acls)
         for held in (*view.in_own_rows(elsewhere), *view.in_other_switches(), *view.in_other_groups()):
             for rule in describe(client, held.table, held.uuids).values():
                 if rule.owner != owner and rule.owner not in held.hosts:
@@ -79,11 +80,17 @@ def _owner_of(row: Row) -> Optional[str]:
 
 
 class _OwnerView:
-    """The ports and rules of one owner, among all switches and port groups."""
+    """The ports and rules of one owner, among all switches and port groups.
 
-    def __init__(self, client: Client, owner: str, switches: list[Row], groups: list[Row]) -> None:
+    :param acls: the ACLs that were read so far, by uuid. The owners on an uplink all need each other's.
+    """
+
+    def __init__(
+        self, client: Client, owner: str, switches: list[Row], groups: list[Row], acls: dict[str, Row]
+    ) -> None:
         self._client = client
         self._owner = owner
+        self._acls = acls
         self._groups = {group["name"]: group for group in groups}
         ports = self._own_rows("Logical_Switch_Port", "_uuid", "name")
         self._ports = {port["_uuid"] for port in ports}
@@ -131,7 +138,9 @@ class _OwnerView:
                 yield _HeldRules("ACL", self._matching_own_ports(group["acls"]), "Port_Group", name, hosts)
 
     def _matching_own_ports(self, uuids: Collection[str]) -> list[str]:
-        return [acl["_uuid"] for acl in rows_of(self._client, _ACL, set(uuids)) if self._can_match_own_ports(acl)]
+        if unread := set(uuids).difference(self._acls):
+            self._acls.update({acl["_uuid"]: acl for acl in rows_of(self._client, _ACL, unread)})
+        return [uuid for uuid in uuids if uuid in self._acls and self._can_match_own_ports(self._acls[uuid])]
 
     def _can_match_own_ports(self, acl: Row) -> bool:
         scope = scope_of(acl["direction"], acl["match"])
