@@ -365,6 +365,9 @@ releases:
       - description: Wait until OVN is up to date
         name: sync
         namespace: ''
+      - description: 'Internal: Copy the CA between hosts'
+        name: tls_ca_copy
+        namespace: ''
       - description: Sign TLS certificates of daemons
         name: tls_certificate
         namespace: ''

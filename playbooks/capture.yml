@@ -110,9 +110,26 @@
       vars:
         __ovn_evidence_hosts: "{{ __ovn_reachable }}"
 
+    - name: Prepare the answer
+      ansible.builtin.set_fact:
+        __ovn_capture_unreachable: "{{ [__ovn_capture_host.host] if __ovn_capture_ping is unreachable else [] }}"
+        __ovn_capture_answer: >-
+          {{ __ovn_evidence | northbound.ovn.capture_answer(__ovn_capture_host.host, __ovn_capture_ping, __ovn_captured, __ovn_kept, hostvars,
+                                                            silent=ansible_play_hosts_all | reject('in', __ovn_reachable) | list) }}
+
+- name: Report the result
+  hosts: >-
+    {{ __ovn_first_reachable + __ovn_first_reachable | map('extract', hostvars | default({}), '__ovn_capture_unreachable') | select('defined') | flatten }}
+  gather_facts: false
+  vars_files: [vars/chassis.yml]
+  tasks:
+    # Ansible exits with 4 only if one of a play's own hosts is unreachable.
+    - name: Record that the chassis is unreachable
+      ansible.builtin.ping:
+      timeout: 20
+      when: inventory_hostname not in __ovn_first_reachable
+
     - name: End with the answer
       ansible.builtin.import_tasks: tasks/answer.yml
       vars:
-        __ovn_answer: >-
-          {{ __ovn_evidence | northbound.ovn.capture_answer(__ovn_capture_host.host, __ovn_capture_ping, __ovn_captured, __ovn_kept, hostvars,
-                                                            silent=ansible_play_hosts_all | reject('in', __ovn_reachable) | list) }}
+        __ovn_answer: "{{ hostvars[__ovn_first_reachable[0]].__ovn_capture_answer }}"

@@ -37,12 +37,21 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  vars_files: [vars/together.yml]
   tasks:
-    - name: Remove the databases from Pacemaker, and keep their files
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_databases
-        tasks_from: release.yml
-      when: ovn_databases_mode | default('raft') != 'active-backup'
+    - name: Remove the databases from Pacemaker
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Remove the databases from Pacemaker, and keep their files
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_databases
+            tasks_from: release.yml
+          when: ovn_databases_mode | default('raft') != 'active-backup'
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The databases keep their files, but may be stopped. Chassis keep their flows.
 
 - name: Plan the conversion
   hosts: ovn_central
@@ -71,29 +80,46 @@
 
 - name: Issue certificates
   hosts: ovn_central:ovn_chassis{{ __ovn_others }}
-  vars_files: [vars/hosts.yml]
+  vars_files: [vars/hosts.yml, vars/together.yml]
   become: true
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Issue the host certificate
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_pki
-      when: ovn_tls | default(true) | bool
+    - name: Issue certificates
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Issue the host certificate
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_pki
+          when: ovn_tls | default(true) | bool
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: No database server has been converted in this run.
 
 - name: Install keys on the members
   hosts: ovn_central
   become: true
   gather_facts: false
   any_errors_fatal: true
+  vars_files: [vars/together.yml]
   tasks:
-    - name: Install the keys of the database servers
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_databases
-        tasks_from: keys.yml
-      when:
-        - ovn_tls | default(true) | bool
-        - __ovn_plan.moves.values() | flatten | length > 0
+    - name: Install keys on the members
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Install the keys of the database servers
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_databases
+            tasks_from: keys.yml
+          when:
+            - ovn_tls | default(true) | bool
+            - __ovn_plan.moves.values() | flatten | length > 0
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: No member has changed its protocol in this run.
 
 - name: Convert the members, one host at a time
   hosts: ovn_central
@@ -102,15 +128,22 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Rejoin the clusters with the new protocol
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_databases
-        tasks_from: move.yml
-      vars:
-        __ovn_databases_moves: "{{ __ovn_plan.moves }}"
-      when:
-        - inventory_hostname in __ovn_plan.moves.values() | flatten
-        - not ansible_check_mode
+    - name: Convert the members, one host at a time
+      block:
+        - name: Rejoin the clusters with the new protocol
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_databases
+            tasks_from: move.yml
+          vars:
+            __ovn_databases_moves: "{{ __ovn_plan.moves }}"
+          when:
+            - inventory_hostname in __ovn_plan.moves.values() | flatten
+            - not ansible_check_mode
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The conversion is incomplete, and this host may be outside its clusters. Chassis keep their flows.
 
 # In check mode the members keep their old protocol, which the roles would refuse.
 - name: Deploy the inventory

@@ -23,10 +23,13 @@
     - name: Read the addresses of the hosts
       ansible.builtin.import_tasks: tasks/addresses.yml
 
+    - name: Exclude unreachable hosts
+      ansible.builtin.import_tasks: tasks/unreachable.yml
+
 # If all central hosts have their settings, their roles do not run.
 - name: Compare the central hosts with their settings
-  hosts: "{{ ovn_deploy_central | default('ovn_central') }}"
-  vars_files: [vars/central.yml]
+  hosts: "{{ ovn_deploy_central | default('ovn_central') }}{{ __ovn_not_unreachable }}"
+  vars_files: [vars/hosts.yml, vars/central.yml]
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -113,10 +116,13 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Check the ovn-controller-vtep settings
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_vtep
-        tasks_from: preflight
+    - name: Check the hardware VTEP settings
+      block:
+        - name: Check the ovn-controller-vtep settings
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_vtep
+            tasks_from: preflight
+      rescue: *leave_out
 
 - name: Check the settings of relays and of the Kubernetes network
   hosts: "{{ groups['ovn_sb_relay'] | default([]) + __ovn_kubernetes_hosts }}"
@@ -125,17 +131,20 @@
   gather_facts: false
   any_errors_fatal: true
   tasks:
-    - name: Check the relay settings
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_relay
-        tasks_from: preflight
-      when: "'ovn_sb_relay' in group_names"
+    - name: Check the settings of relays and of the Kubernetes network
+      block:
+        - name: Check the relay settings
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_relay
+            tasks_from: preflight
+          when: "'ovn_sb_relay' in group_names"
 
-    - name: Check the Kubernetes network settings
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_kubernetes
-        tasks_from: preflight
-      when: inventory_hostname in __ovn_kubernetes_hosts
+        - name: Check the Kubernetes network settings
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_kubernetes
+            tasks_from: preflight
+          when: inventory_hostname in __ovn_kubernetes_hosts
+      rescue: *stop
 
 - name: Check the certificate settings
   hosts: &uncertified "{{ __ovn_central_differing + __ovn_always + __ovn_chassis_differing.certificate | default([]) }}"
@@ -145,10 +154,13 @@
   tags: always
   tasks:
     - name: Check the certificate settings
-      ansible.builtin.import_role:
-        name: northbound.ovn.ovn_pki
-        tasks_from: preflight
-      when: ovn_tls | default(true) | bool
+      block:
+        - name: Check the certificate settings
+          ansible.builtin.import_role:
+            name: northbound.ovn.ovn_pki
+            tasks_from: preflight
+          when: ovn_tls | default(true) | bool
+      rescue: *leave_out
 
 # If this run is interrupted, the next one skips none of these hosts.
 - name: Begin to change the hosts that differ
@@ -191,8 +203,18 @@
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
-  roles:
-    - role: northbound.ovn.ovn_firewall
+  tasks:
+    - name: Open the firewalls, or show closed ports
+      block:
+        - name: Open the firewall
+          ansible.builtin.import_role:
+            name: northbound.ovn.ovn_firewall
+      rescue: &incomplete
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: These hosts are only partly deployed.
+            __ovn_others_continue: true
 
 - name: Issue certificates
   hosts: *uncertified
@@ -202,26 +224,45 @@
   gather_facts: false
   tasks:
     - name: Issue certificates
-      ansible.builtin.import_role:
-        name: northbound.ovn.ovn_pki
-      when: ovn_tls | default(true) | bool
+      block:
+        - name: Issue certificates
+          ansible.builtin.import_role:
+            name: northbound.ovn.ovn_pki
+          when: ovn_tls | default(true) | bool
+      rescue: *incomplete
 
 - name: Deploy databases and ovn-northd
   hosts: "{{ __ovn_central_differing }}"
-  vars_files: [vars/hosts.yml]
+  vars_files: [vars/hosts.yml, vars/together.yml]
   become: true
   gather_facts: false
   any_errors_fatal: true
   vars:
     # Running members are read again, since they can have elected another leader.
     __ovn_databases_planned: "{{ __ovn_central_result.first | default(false) and ansible_limit is not defined }}"
-  roles:
-    - role: northbound.ovn.ovn_databases
-    - role: northbound.ovn.ovn_northd
+  tasks:
+    - name: Deploy databases and ovn-northd
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Deploy the databases
+          ansible.builtin.import_role:
+            name: northbound.ovn.ovn_databases
+
+        - name: Deploy ovn-northd
+          ansible.builtin.import_role:
+            name: northbound.ovn.ovn_northd
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The central hosts are only partly deployed, so a cluster may lack a member. Chassis keep their flows.
   post_tasks:
     - name: Record that the roles have completed
       ansible.builtin.import_tasks: tasks/store_fingerprints.yml
       vars: {__ovn_kind: central, __ovn_compared: "{{ __ovn_central_found }}"}
+
+- name: Copy the CA
+  ansible.builtin.import_playbook: plays/copy_ca.yml
 
 # The roles that few sites use are included, so that the others do not load them.
 - name: Deploy the Southbound relays
@@ -229,11 +270,20 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  vars_files: [vars/together.yml]
   tasks:
     - name: Deploy the Southbound relays
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_relay
-      tags: [always] # the role's own tags select its steps
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Deploy the Southbound relays
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_relay
+          tags: [always] # the role's own tags select its steps
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The central hosts are deployed, but not all relays. Chassis keep their flows.
 
 - name: Deploy the chassis
   hosts: "{{ __ovn_chassis_differing.chassis | default([]) }}"
@@ -253,7 +303,7 @@
             name: northbound.ovn.ovn_ipsec
           when: ovn_ipsec | default(0) | bool and ovn_controller_state | default('present') == 'present'
           tags: [always] # the role's own tags select its steps
-      rescue: *leave_out
+      rescue: *incomplete
   post_tasks:
     - name: Record that the roles have completed
       ansible.builtin.import_tasks: tasks/store_fingerprints.yml
@@ -267,9 +317,12 @@
   gather_facts: false
   tasks:
     - name: Announce addresses by BGP
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_bgp
-      tags: [always] # the role's own tags select its steps
+      block:
+        - name: Announce addresses by BGP
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_bgp
+          tags: [always] # the role's own tags select its steps
+      rescue: *incomplete
 
 - name: Connect the hardware VTEPs
   hosts: "{{ groups['ovn_vtep'] | default([]) }}"
@@ -277,9 +330,12 @@
   gather_facts: false
   tasks:
     - name: Connect the hardware VTEPs
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_vtep
-      tags: [always] # the role's own tags select its steps
+      block:
+        - name: Connect the hardware VTEPs
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_vtep
+          tags: [always] # the role's own tags select its steps
+      rescue: *incomplete
 
 - name: Connect other programs to the databases
   hosts: "{{ groups['ovn_clients'] | default([]) }}"
@@ -287,27 +343,30 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Create the directory for the settings
-      ansible.builtin.file:
-        path: /etc/ovn
-        state: directory
-        mode: "0755"
+    - name: Connect other programs to the databases
+      block:
+        - name: Create the directory for the settings
+          ansible.builtin.file:
+            path: /etc/ovn
+            state: directory
+            mode: "0755"
 
-    - name: Write the connection settings for OpenStack
-      ansible.builtin.copy:
-        dest: /etc/ovn/openstack.conf
-        content: |
-          # Written by northbound.ovn.deploy. Neutron reads it with --config-file.
-          [ovn]
-          {% for database, connection in {'nb': __ovn_names_northbound, 'sb': __ovn_names_southbound}.items() %}
-          ovn_{{ database }}_connection = {{ connection.remotes | join(',') }}
-          {% for option in __ovn_names_identity %}
-          ovn_{{ database }}_{{ option }} = {{ __ovn_names_identity[option] }}
-          {% endfor %}
-          {% endfor %}
-        mode: "0644"
-      register: __ovn_clients_written
-      failed_when: __ovn_clients_written is failed and not ansible_check_mode # check mode has created no directory
+        - name: Write the connection settings for OpenStack
+          ansible.builtin.copy:
+            dest: /etc/ovn/openstack.conf
+            content: |
+              # Written by northbound.ovn.deploy. Neutron reads it with --config-file.
+              [ovn]
+              {% for database, connection in {'nb': __ovn_names_northbound, 'sb': __ovn_names_southbound}.items() %}
+              ovn_{{ database }}_connection = {{ connection.remotes | join(',') }}
+              {% for option in __ovn_names_identity %}
+              ovn_{{ database }}_{{ option }} = {{ __ovn_names_identity[option] }}
+              {% endfor %}
+              {% endfor %}
+            mode: "0644"
+          register: __ovn_clients_written
+          failed_when: __ovn_clients_written is failed and not ansible_check_mode # check mode has created no directory
+      rescue: *incomplete
 
 - name: Encrypt the tunnels
   hosts: "{{ ovn_deploy_central | default('ovn_central') if __ovn_sets_ipsec else [] }}"
@@ -321,22 +380,25 @@
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_names_northbound }}"
   tasks:
-    - name: Encrypt the tunnels, or stop encrypting them
-      northbound.ovn.nb_global:
-        ipsec: "{{ ovn_ipsec | bool }}"
-        # In UDP, which firewalls and load balancing in the underlay handle like other traffic. OVN 22.03 and Open vSwitch 2.17 ignore the option.
-        options: "{{ {'ipsec_forceencaps': true} if ovn_ipsec | bool else omit }}"
-      run_once: true
-      when:
-        - ovn_ipsec is defined
-        - __ovn_unprepared | length == 0
-        - not (ansible_check_mode and __ovn_packages_installed | default({}) is changed)
+    - name: Encrypt the tunnels
+      block:
+        - name: Encrypt the tunnels, or stop encrypting them
+          northbound.ovn.nb_global:
+            ipsec: "{{ ovn_ipsec | bool }}"
+            # In UDP, which firewalls and load balancing in the underlay handle like other traffic. OVN 22.03 and Open vSwitch 2.17 ignore the option.
+            options: "{{ {'ipsec_forceencaps': true} if ovn_ipsec | bool else omit }}"
+          run_once: true
+          when:
+            - ovn_ipsec is defined
+            - __ovn_unprepared | length == 0
+            - not (ansible_check_mode and __ovn_packages_installed | default({}) is changed)
 
-    - name: Note the chassis that cannot encrypt their tunnels
-      ansible.builtin.set_fact:
-        __ovn_ipsec_unprepared: "{{ __ovn_unprepared }}"
-      run_once: true
-      when: __ovn_unprepared | length > 0
+        - name: Note the chassis that cannot encrypt their tunnels
+          ansible.builtin.set_fact:
+            __ovn_ipsec_unprepared: "{{ __ovn_unprepared }}"
+          run_once: true
+          when: __ovn_unprepared | length > 0
+      rescue: *incomplete
 
 # The timers make their first backups up to a day later. A run that has nothing else to do makes none.
 - name: Back up databases that have no backup
@@ -347,12 +409,16 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Back up the databases
-      northbound.ovn.ovsdb_backup:
-        database: "{{ item }}"
-        directory: "{{ __ovn_backups }}"
-        timeout: 600
-      loop: [OVN_Northbound, OVN_Southbound]
+    - name: Back up databases that have no backup
+      block:
+        - name: Back up the databases
+          northbound.ovn.ovsdb_backup:
+            database: "{{ item }}"
+            directory: "{{ __ovn_backups }}"
+            timeout: 600
+          loop: [OVN_Northbound, OVN_Southbound]
+          throttle: 1 # a server does not respond while it writes a backup
+      rescue: *incomplete
 
 # After all other changes, because it fails if the API server is down.
 - name: Connect the Kubernetes cluster
@@ -362,9 +428,12 @@
   gather_facts: false
   tasks:
     - name: Connect the Kubernetes cluster
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_kubernetes
-      tags: [always] # the role's own tags select its steps
+      block:
+        - name: Connect the Kubernetes cluster
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_kubernetes
+          tags: [always] # the role's own tags select its steps
+      rescue: *incomplete
 
 # A new gateway protects no router that was created before it.
 - name: Find the routers that lack a standby gateway
@@ -377,7 +446,7 @@
       northbound.ovn.chassis_info:
         timeout: 10
       register: __ovn_deploy_gateways
-      delegate_to: "{{ groups['ovn_central'] | first }}"
+      delegate_to: "{{ (query('ansible.builtin.inventory_hostnames', 'ovn_central' ~ __ovn_not_unreachable) + groups['ovn_central']) | first }}"
       run_once: true
       ignore_unreachable: true
       failed_when: false # the answer tells it

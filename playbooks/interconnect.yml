@@ -34,20 +34,29 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
+  vars_files: [vars/together.yml]
   tasks:
-    - name: Issue certificates
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_pki
-      when: ovn_tls | default(true) | bool
+    - name: Deploy the interconnection databases
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Issue certificates
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_pki
+          when: ovn_tls | default(true) | bool
 
-    - name: Open the firewalls, or show closed ports
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_firewall
+        - name: Open the firewalls, or show closed ports
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_firewall
 
-    - name: Deploy the databases
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_interconnect
-        tasks_from: databases
+        - name: Deploy the databases
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_interconnect
+            tasks_from: databases
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The interconnection databases are only partly deployed. Traffic within the site is not affected.
 
 - name: Select the gateways to other sites
   hosts: ovn_chassis
@@ -64,8 +73,19 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  roles:
-    - role: northbound.ovn.ovn_interconnect
+  vars_files: [vars/together.yml]
+  tasks:
+    - name: Connect the site
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Deploy ovn-ic
+          ansible.builtin.import_role:
+            name: northbound.ovn.ovn_interconnect
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The site may exchange no changes with other sites yet.
 
 - name: Report the result
   hosts: "ovn_central:ovn_chassis{{ ':ovn_interconnect' if 'ovn_interconnect' in groups }}"

@@ -43,10 +43,18 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/backups.yml, vars/central.yml]
+  vars_files: [vars/backups.yml, vars/central.yml, vars/together.yml]
   tasks:
-    - name: Recreate the databases and their clusters
-      ansible.builtin.import_tasks: tasks/recreate_databases.yml
+    - name: Recreate the clusters
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Recreate the databases and their clusters
+          ansible.builtin.import_tasks: tasks/recreate_databases.yml
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The databases may be down. Their previous files are still in /var/lib/ovn. Chassis keep their flows.
 
 - name: Connect relays and chassis to the recreated Southbound
   ansible.builtin.import_playbook: plays/reconnect.yml

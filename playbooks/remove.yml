@@ -106,19 +106,26 @@
   any_errors_fatal: true
   vars_files: [vars/backups.yml]
   tasks:
-    - name: Find the servers of the databases
-      northbound.ovn.ovsdb_member_info:
-        databases: [OVN_Northbound, OVN_Southbound, OVN_IC_Northbound, OVN_IC_Southbound]
-      register: __ovn_found
-
     - name: Back up the databases
-      northbound.ovn.ovsdb_backup:
-        database: "{{ item }}"
-        directory: "{{ __ovn_backups }}"
-        keep: 0
-        timeout: 600
-      loop: "{{ __ovn_serving | dict2items | selectattr('value') | selectattr('value.0', 'eq', inventory_hostname) | map(attribute='key') }}"
-      when: not ovn_remove_data | default(false) | bool
+      block:
+        - name: Find the servers of the databases
+          northbound.ovn.ovsdb_member_info:
+            databases: [OVN_Northbound, OVN_Southbound, OVN_IC_Northbound, OVN_IC_Southbound]
+          register: __ovn_found
+
+        - name: Back up the databases
+          northbound.ovn.ovsdb_backup:
+            database: "{{ item }}"
+            directory: "{{ __ovn_backups }}"
+            keep: 0
+            timeout: 600
+          loop: "{{ __ovn_serving | dict2items | selectattr('value') | selectattr('value.0', 'eq', inventory_hostname) | map(attribute='key') }}"
+          when: not ovn_remove_data | default(false) | bool
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: Nothing was removed in this run.
 
 - name: Remove the services, files and packages
   hosts: ovn_remove_there

@@ -6,7 +6,7 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/inventory.yml
   vars:
-    __ovn_run_on: "{{ ['ovn_central[0]'] + (query('ansible.builtin.inventory_hostnames', ovn_host) if ovn_host is defined else []) }}"
+    __ovn_run_on: "{{ ['ovn_central'] + (query('ansible.builtin.inventory_hostnames', ovn_host) if ovn_host is defined else []) }}"
     __ovn_host_required: true
 
 - name: Find reachable hosts
@@ -25,11 +25,14 @@
         key: ovn_remove_{{ 'gone' if __ovn_reached is unreachable else 'there' }}
       changed_when: false
 
+- name: Select a central host
+  ansible.builtin.import_playbook: plays/central_host.yml
+
 - name: Drain the chassis
-  hosts: ovn_central[0]
+  hosts: "{{ __ovn_chosen_host }}"
   become: true
   gather_facts: false
-  vars_files: [vars/databases.yml, vars/chassis.yml]
+  vars_files: [vars/databases.yml, vars/chassis.yml, vars/central_host.yml]
   vars:
     __ovn_there: "{{ __ovn_hosts | select('in', groups['ovn_remove_there'] | default([])) | northbound.ovn.chassis_names(hostvars) }}"
     __ovn_registered: "{{ __ovn_southbound_has.chassis | map(attribute='name') | select('in', __ovn_there) | list }}"
@@ -83,24 +86,32 @@
   become: true
   gather_facts: false
   tasks:
-    - name: Stop announcing addresses to the fabric
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_bgp
-      vars:
-        ovn_bgp_state: absent
-      when: inventory_hostname in groups['ovn_remove_there'] | default([])
+    - name: Remove the chassis
+      block:
+        - name: Stop announcing addresses to the fabric
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_bgp
+          vars:
+            ovn_bgp_state: absent
+          when: inventory_hostname in groups['ovn_remove_there'] | default([])
 
-    - name: Remove ovn-controller from the host
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_controller
-      vars:
-        ovn_controller_state: absent
-      when: inventory_hostname in groups['ovn_remove_there'] | default([])
+        - name: Remove ovn-controller from the host
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_controller
+          vars:
+            ovn_controller_state: absent
+          when: inventory_hostname in groups['ovn_remove_there'] | default([])
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The chassis is drained, but may still be registered.
+            __ovn_others_continue: true
 
 - name: Report the result
-  hosts: "{{ ['ovn_central[0]'] + groups['ovn_remove_there'] | default([]) }}"
+  hosts: "{{ [__ovn_chosen_host] + groups['ovn_remove_there'] | default([]) }}"
   gather_facts: false
-  vars_files: [vars/chassis.yml, vars/operation.yml]
+  vars_files: [vars/chassis.yml, vars/central_host.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:

@@ -80,37 +80,45 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/backups.yml, vars/central.yml, vars/databases.yml]
+  vars_files: [vars/backups.yml, vars/central.yml, vars/databases.yml, vars/together.yml]
   tasks:
-    - name: Back up the current Northbound
-      northbound.ovn.ovsdb_backup:
-        database: OVN_Northbound
-        directory: "{{ __ovn_backups }}"
-        keep: 0
-        timeout: 600
-      register: __ovn_saved
-      when:
-        - __ovn_now.content is defined
-        - "'OVN_Northbound' in __ovn_plan.source"
-      run_once: true
-      delegate_to: "{{ __ovn_plan.serving.OVN_Northbound | first | default(inventory_hostname) }}"
+    - name: Restore the databases
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Back up the current Northbound
+          northbound.ovn.ovsdb_backup:
+            database: OVN_Northbound
+            directory: "{{ __ovn_backups }}"
+            keep: 0
+            timeout: 600
+          register: __ovn_saved
+          when:
+            - __ovn_now.content is defined
+            - "'OVN_Northbound' in __ovn_plan.source"
+          run_once: true
+          delegate_to: "{{ __ovn_plan.serving.OVN_Northbound | first | default(inventory_hostname) }}"
 
-    - name: Copy backups from the controller
-      ansible.builtin.copy:
-        src: "{{ item.0.brought }}{{ item.1 }}"
-        dest: "{{ __ovn_backups }}/"
-        directory_mode: "0700"
-        mode: "0600"
-      diff: false
-      loop: >-
-        {{ __ovn_plan.source.values() | selectattr('brought', 'defined') | selectattr('host', 'eq', inventory_hostname)
-           | product(['.sha256', '']) }}
-      loop_control:
-        label: "{{ item.0.brought }}{{ item.1 }}"
+        - name: Copy backups from the controller
+          ansible.builtin.copy:
+            src: "{{ item.0.brought }}{{ item.1 }}"
+            dest: "{{ __ovn_backups }}/"
+            directory_mode: "0700"
+            mode: "0600"
+          diff: false
+          loop: >-
+            {{ __ovn_plan.source.values() | selectattr('brought', 'defined') | selectattr('host', 'eq', inventory_hostname)
+               | product(['.sha256', '']) }}
+          loop_control:
+            label: "{{ item.0.brought }}{{ item.1 }}"
 
-    - name: Recreate the databases and their clusters
-      ansible.builtin.import_tasks: tasks/recreate_databases.yml
-      vars: {__ovn_from_backups: true}
+        - name: Recreate the databases and their clusters
+          ansible.builtin.import_tasks: tasks/recreate_databases.yml
+          vars: {__ovn_from_backups: true}
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The databases may be down. Their previous files are still in /var/lib/ovn. Chassis keep their flows.
 
 - name: Connect relays and chassis to the recreated Southbound
   ansible.builtin.import_playbook: plays/reconnect.yml

@@ -19,30 +19,38 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/operation.yml]
+  vars_files: [vars/operation.yml, vars/together.yml]
   tasks:
-    - name: Restart ovn-northd, the active daemon last
-      ansible.builtin.import_role:
-        name: northbound.ovn.ovn_daemon
-        tasks_from: restart
-      vars: {ovn_daemon: {name: ovn-northd}}
+    - name: Restart ovn-northd
+      when: __ovn_no_host_has_failed
+      block:
+        - name: Restart ovn-northd, the active daemon last
+          ansible.builtin.import_role:
+            name: northbound.ovn.ovn_daemon
+            tasks_from: restart
+          vars: {ovn_daemon: {name: ovn-northd}}
 
-    - name: Verify that ovn-northd is active or standby
-      ansible.builtin.import_role:
-        name: northbound.ovn.ovn_daemon
-        tasks_from: verify
-      vars: {ovn_daemon: {name: ovn-northd}}
+        - name: Verify that ovn-northd is active or standby
+          ansible.builtin.import_role:
+            name: northbound.ovn.ovn_daemon
+            tasks_from: verify
+          vars: {ovn_daemon: {name: ovn-northd}}
 
-    # Without a connection, it is standby too.
-    - name: Wait until ovn-northd is connected to the databases
-      ansible.builtin.command: ovn-appctl --timeout=10 -t ovn-northd {{ item }}-connection-status
-      loop: [nb, sb]
-      register: __ovn_connection
-      changed_when: false # it only reads
-      when: not ansible_check_mode
-      until: __ovn_connection.stdout == 'connected'
-      retries: 120
-      delay: 1
+        # Without a connection, it is standby too.
+        - name: Wait until ovn-northd is connected to the databases
+          ansible.builtin.command: ovn-appctl --timeout=10 -t ovn-northd {{ item }}-connection-status
+          loop: [nb, sb]
+          register: __ovn_connection
+          changed_when: false # it only reads
+          when: not ansible_check_mode
+          until: __ovn_connection.stdout == 'connected'
+          retries: 120
+          delay: 1
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The database servers were restarted, but not every ovn-northd.
 
     - name: Show the answer
       northbound.ovn.answer:

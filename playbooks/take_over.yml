@@ -68,60 +68,68 @@
   become: true
   any_errors_fatal: true
   vars: {__ovn_packages_apt: {lock_timeout: 600, policy_rc_d: 101}} # Debian would start the daemons
-  vars_files: [vars/take_over.yml]
+  vars_files: [vars/take_over.yml, vars/together.yml]
   tasks:
-    # The roles also write drop-ins, which a daemon that stays in its unit could not start with until the first deployment.
-    - name: Install the packages of a central host
-      ansible.builtin.include_role:
-        name: "northbound.ovn.ovn_{{ role }}"
-        tasks_from: install
-      loop: [databases, northd]
-      loop_control:
-        loop_var: role
-      when: __ovn_moves[role] | length > 0
+    - name: Install the packages, without starting their daemons
+      when: __ovn_no_host_has_failed
+      block:
+        # The roles also write drop-ins, which a daemon that stays in its unit could not start with until the first deployment.
+        - name: Install the packages of a central host
+          ansible.builtin.include_role:
+            name: "northbound.ovn.ovn_{{ role }}"
+            tasks_from: install
+          loop: [databases, northd]
+          loop_control:
+            loop_var: role
+          when: __ovn_moves[role] | length > 0
 
-    - name: Install the packages of a chassis
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_controller
-        tasks_from: install
-      when: inventory_hostname in groups['ovn_chassis']
+        - name: Install the packages of a chassis
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_controller
+            tasks_from: install
+          when: inventory_hostname in groups['ovn_chassis']
 
-    - name: Read the installed releases
-      ansible.builtin.command: "{{ item }} --version"
-      register: __ovn_installed
-      changed_when: false
-      loop: [ovs-appctl, ovn-nbctl]
+        - name: Read the installed releases
+          ansible.builtin.command: "{{ item }} --version"
+          register: __ovn_installed
+          changed_when: false
+          loop: [ovs-appctl, ovn-nbctl]
 
-    - name: Check that no daemon gets an older release
-      ansible.builtin.assert:
-        that: __ovn_older | length == 0
-        fail_msg: >-
-          No daemon was changed. {{ __ovn_older | join(', ') }} is newer than the packages, which could not read its database. Configure package sources with
-          this release, and install it.
-        quiet: true
+        - name: Check that no daemon gets an older release
+          ansible.builtin.assert:
+            that: __ovn_older | length == 0
+            fail_msg: >-
+              No daemon was changed. {{ __ovn_older | join(', ') }} is newer than the packages, which could not read its database. Configure package sources with
+              this release, and install it.
+            quiet: true
 
-    - name: Create the directory of the record
-      ansible.builtin.file:
-        path: "{{ __ovn_record | dirname }}"
-        state: directory
-        mode: "0755"
+        - name: Create the directory of the record
+          ansible.builtin.file:
+            path: "{{ __ovn_record | dirname }}"
+            state: directory
+            mode: "0755"
 
-    - name: Record the original daemon locations
-      ansible.builtin.copy:
-        dest: "{{ __ovn_record }}"
-        content: "{{ __ovn_moves.record }}"
-        mode: "0644"
-      when: not __ovn_back and __ovn_moves.moved | length > 0
+        - name: Record the original daemon locations
+          ansible.builtin.copy:
+            dest: "{{ __ovn_record }}"
+            content: "{{ __ovn_moves.record }}"
+            mode: "0644"
+          when: not __ovn_back and __ovn_moves.moved | length > 0
 
-    - name: Stop the MicroOVN daemon, which would restart the other daemons
-      ansible.builtin.systemd_service:
-        name: "{{ __ovn_moves.manager }}"
-        state: stopped
-        enabled: false
-      when:
-        - not __ovn_back
-        - __ovn_moves.moved | length > 0
-        - __ovn_moves.manager | length > 0
+        - name: Stop the MicroOVN daemon, which would restart the other daemons
+          ansible.builtin.systemd_service:
+            name: "{{ __ovn_moves.manager }}"
+            state: stopped
+            enabled: false
+          when:
+            - not __ovn_back
+            - __ovn_moves.moved | length > 0
+            - __ovn_moves.manager | length > 0
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: No OVN daemon has moved in this run.
 
 - name: Adopt the central hosts
   hosts: "{{ groups['ovn_central'] if __ovn_confirmed else [] }}"
@@ -131,27 +139,34 @@
   serial: 1
   vars_files: [vars/take_over.yml]
   tasks:
-    - name: Adopt the databases
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_databases
-        tasks_from: adopt
-      vars: {__ovn_databases_adopted: "{{ __ovn_moves.databases }}"}
-      when: __ovn_moves.databases | length > 0
+    - name: Adopt the central hosts
+      block:
+        - name: Adopt the databases
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_databases
+            tasks_from: adopt
+          vars: {__ovn_databases_adopted: "{{ __ovn_moves.databases }}"}
+          when: __ovn_moves.databases | length > 0
 
-    - name: Stop ovn-northd, also for the next boot
-      ansible.builtin.systemd_service:
-        name: "{{ __ovn_moves.northd.from }}"
-        state: stopped
-        enabled: false
-      when: __ovn_moves.northd | length > 0
+        - name: Stop ovn-northd, also for the next boot
+          ansible.builtin.systemd_service:
+            name: "{{ __ovn_moves.northd.from }}"
+            state: stopped
+            enabled: false
+          when: __ovn_moves.northd | length > 0
 
-    - name: Start ovn-northd in its new unit
-      ansible.builtin.systemd_service:
-        name: "{{ __ovn_moves.northd.to }}"
-        state: started
-        enabled: true
-        daemon_reload: true
-      when: __ovn_moves.northd | length > 0
+        - name: Start ovn-northd in its new unit
+          ansible.builtin.systemd_service:
+            name: "{{ __ovn_moves.northd.to }}"
+            state: started
+            enabled: true
+            daemon_reload: true
+          when: __ovn_moves.northd | length > 0
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: A daemon of this host may be stopped. Later central hosts and the chassis are unchanged.
 
 - name: Adopt the chassis
   hosts: "{{ groups['ovn_chassis'] if __ovn_confirmed else [] }}"
@@ -163,19 +178,26 @@
   module_defaults:
     northbound.ovn.controller_info: "{{ __ovn_names_identity }}"
   tasks:
-    - name: Adopt Open vSwitch and ovn-controller
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_controller
-        tasks_from: adopt
-      vars: {__ovn_controller_adopted: "{{ __ovn_moves.switch }}"}
-      when: __ovn_moves.switch | length > 0
+    - name: Adopt the chassis
+      block:
+        - name: Adopt Open vSwitch and ovn-controller
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_controller
+            tasks_from: adopt
+          vars: {__ovn_controller_adopted: "{{ __ovn_moves.switch }}"}
+          when: __ovn_moves.switch | length > 0
 
-    - name: Wait until ovn-controller is connected
-      northbound.ovn.controller_info:
-        wait: true
-        timeout: 120
-      register: __ovn_controller
-      failed_when: __ovn_controller is failed or __ovn_controller.problems | length > 0
+        - name: Wait until ovn-controller is connected
+          northbound.ovn.controller_info:
+            wait: true
+            timeout: 120
+          register: __ovn_controller
+          failed_when: __ovn_controller is failed or __ovn_controller.problems | length > 0
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: A daemon on this batch of chassis may be stopped. Later batches are unchanged.
 
 - name: Return the hosts to MicroOVN
   hosts: "{{ ['ovn_central', 'ovn_chassis'] if __ovn_confirmed and __ovn_back else [] }}"

@@ -14,22 +14,29 @@
     - name: Show the progress
       ansible.builtin.import_tasks: ../tasks/progress.yml
 
-    - name: Change the tunnels of the chassis
-      when: encap_step in ovn_controller_encap.steps
+    - name: Change the tunnels
       block:
-        - name: Set the tunnels of ovn-controller
-          northbound.ovn.chassis:
-            encap_types: "{{ ovn_controller_encap.steps[encap_step].types }}"
-            encap_ips: "{{ ovn_controller_encap.steps[encap_step].ips }}"
-            encap_ip_default: "{{ ovn_controller_encap.steps[encap_step].default }}"
+        - name: Change the tunnels of the chassis
+          when: encap_step in ovn_controller_encap.steps
+          block:
+            - name: Set the tunnels of ovn-controller
+              northbound.ovn.chassis:
+                encap_types: "{{ ovn_controller_encap.steps[encap_step].types }}"
+                encap_ips: "{{ ovn_controller_encap.steps[encap_step].ips }}"
+                encap_ip_default: "{{ ovn_controller_encap.steps[encap_step].default }}"
 
-        - name: Verify that the chassis is registered with the new tunnels
-          ansible.builtin.include_role:
-            name: northbound.ovn.ovn_controller
-            tasks_from: verify
-          when: not ansible_check_mode
+            - name: Verify that the chassis is registered with the new tunnels
+              ansible.builtin.include_role:
+                name: northbound.ovn.ovn_controller
+                tasks_from: verify
+              when: not ansible_check_mode
 
-        - name: Wait until every chassis is up to date
-          northbound.ovn.sync:
-          delegate_to: "{{ groups['ovn_central'] | first }}"
-          run_once: true
+            - name: Wait until every chassis is up to date
+              northbound.ovn.sync:
+              delegate_to: "{{ groups['ovn_central'] | first }}"
+              run_once: true
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: ../tasks/stopped.yml
+          vars:
+            __ovn_state: Some chassis have both the old and the new tunnels.

@@ -56,63 +56,74 @@
         - name: End with the reason
           ansible.builtin.import_tasks: ../tasks/stopped.yml
 
+    - name: Exclude lost hosts from the next steps
+      ansible.builtin.add_host:
+        name: "{{ item }}"
+        groups: ovn_unreachable
+      loop: "{{ __ovn_steps.lost }}"
+      changed_when: false # only this run has the group
+
     # The roles then exclude the host from the members, and from the remotes of ovn-northd and the chassis.
     - name: Exclude departing members from the deployment
       ansible.builtin.set_fact:
         ovn_databases_state: absent
       when: inventory_hostname in __ovn_steps.going
 
-    - name: Group the hosts into lost and remaining ones
-      ansible.builtin.group_by:
-        key: ovn_members_{{ (inventory_hostname in __ovn_steps.lost) | ternary('lost', 'left') }}
-      changed_when: false
-
 - name: Remove departing members
-  hosts: ovn_central:!ovn_members_lost
+  hosts: ovn_central{{ __ovn_not_unreachable }}
   become: true
   gather_facts: false
   any_errors_fatal: true
+  vars_files: [../vars/hosts.yml, ../vars/together.yml]
   tasks:
-    # They stop first, so that the other members see them as dead. Their files move aside only after the removal, because an interrupted run needs the
-    # server IDs in them.
-    - name: Stop members that are cut off from their cluster
-      ansible.builtin.systemd_service:
-        name: "{{ __ovn_found.members[item.key].unit }}"
-        state: stopped
-      loop: &aside "{{ __ovn_steps.aside | dict2items }}"
-      loop_control: &label
-        label: "{{ item.key }}"
-      when:
-        - inventory_hostname in item.value
-        - __ovn_found.members[item.key].unit is truthy
+    - name: Remove departing members
+      when: __ovn_no_host_has_failed
+      block:
+        # They stop first, so that the other members see them as dead. Their files move aside only after the removal, because an interrupted run needs the
+        # server IDs in them.
+        - name: Stop members that are cut off from their cluster
+          ansible.builtin.systemd_service:
+            name: "{{ __ovn_found.members[item.key].unit }}"
+            state: stopped
+          loop: &aside "{{ __ovn_steps.aside | dict2items }}"
+          loop_control: &label
+            label: "{{ item.key }}"
+          when:
+            - inventory_hostname in item.value
+            - __ovn_found.members[item.key].unit is truthy
 
-    # Dead servers count for the majority that must agree when a running member leaves, so they go first. The leader removes them; the others wait.
-    - name: Remove dead servers
-      northbound.ovn.ovsdb_cluster_member:
-        database: "{{ item.0.key }}"
-        sid: "{{ item.1 }}"
-      loop: "{{ __ovn_steps.remove | dict2items | subelements('value') }}"
-      loop_control:
-        label: "{{ item.0.key }} {{ item.1 }}"
-      when:
-        - (__ovn_found.members[item.0.key].status or {}).quorate | default(false)
-        - inventory_hostname not in __ovn_steps.aside[item.0.key]
+        # Dead servers count for the majority that must agree when a running member leaves, so they go first. The leader removes them; the others wait.
+        - name: Remove dead servers
+          northbound.ovn.ovsdb_cluster_member:
+            database: "{{ item.0.key }}"
+            sid: "{{ item.1 }}"
+          loop: "{{ __ovn_steps.remove | dict2items | subelements('value') }}"
+          loop_control:
+            label: "{{ item.0.key }} {{ item.1 }}"
+          when:
+            - (__ovn_found.members[item.0.key].status or {}).quorate | default(false)
+            - inventory_hostname not in __ovn_steps.aside[item.0.key]
 
-    - name: Move the files of removed members aside
-      northbound.ovn.ovsdb_file:
-        database: "{{ item.key }}"
-      loop: *aside
-      loop_control: *label
-      when: inventory_hostname in item.value
+        - name: Move the files of removed members aside
+          northbound.ovn.ovsdb_file:
+            database: "{{ item.key }}"
+          loop: *aside
+          loop_control: *label
+          when: inventory_hostname in item.value
 
-    - name: Remove running members, one at a time
-      northbound.ovn.ovsdb_member:
-        database: "{{ item.key }}"
-        state: absent
-      loop: "{{ __ovn_steps.leave | dict2items }}"
-      loop_control: *label
-      when: inventory_hostname in item.value
-      throttle: 1
+        - name: Remove running members, one at a time
+          northbound.ovn.ovsdb_member:
+            database: "{{ item.key }}"
+            state: absent
+          loop: "{{ __ovn_steps.leave | dict2items }}"
+          loop_control: *label
+          when: inventory_hostname in item.value
+          throttle: 1
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: ../tasks/stopped.yml
+          vars:
+            __ovn_state: Some of the departing members may be removed already, and no new one has joined.
 
 # Check mode cannot predict how a host joins that must leave first.
 - name: Deploy the inventory
@@ -120,7 +131,7 @@
   vars:
     __ovn_run_on: []
     __ovn_part_of_operation: true
-    ovn_deploy_central: ovn_central:!{{ (ansible_check_mode and __ovn_plan.again) | ternary('ovn_central', 'ovn_members_lost') }}
+    ovn_deploy_central: ovn_central{{ ':!ovn_central' if ansible_check_mode and __ovn_plan.again else __ovn_not_unreachable }}
     __ovn_plan: "{{ hostvars[groups['ovn_central'] | first].__ovn_steps }}"
 
 - name: Report the result

@@ -30,9 +30,16 @@
         - name: End with the reason
           ansible.builtin.import_tasks: ../tasks/stopped.yml
 
-    - name: Restart the servers, one at a time
-      ansible.builtin.include_tasks: ../tasks/restart_server.yml
-      loop: "{{ __ovn_restarts.order }}"
-      loop_control:
-        label: "{{ item.host }} {{ item.name }}"
-      run_once: true
+    - name: Restart the database servers
+      block:
+        - name: Restart the servers, one at a time
+          ansible.builtin.include_tasks: ../tasks/restart_server.yml
+          loop: "{{ __ovn_restarts.order }}"
+          loop_control:
+            label: "{{ item.host }} {{ item.name }}"
+          run_once: true
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: ../tasks/stopped.yml
+          vars:
+            __ovn_state: One server may be down, and the remaining ones were not restarted.

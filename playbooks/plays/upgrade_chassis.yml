@@ -18,4 +18,11 @@
         public: true
 
     - name: Upgrade the chassis
-      ansible.builtin.import_tasks: ../tasks/upgrade_chassis.yml
+      block:
+        - name: Upgrade the chassis
+          ansible.builtin.import_tasks: ../tasks/upgrade_chassis.yml
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: ../tasks/stopped.yml
+          vars:
+            __ovn_state: The chassis of this batch are only partly upgraded, and may still be drained. Later batches are unchanged.

@@ -104,8 +104,15 @@
   vars_files: [../vars/upgrade.yml]
   tasks:
     - name: Back up the databases
-      northbound.ovn.ovsdb_backup:
-        database: "{{ item }}"
-        directory: "{{ ovn_databases_backup_directory | default(omit) }}"
-        timeout: 600
-      loop: [OVN_Northbound, OVN_Southbound]
+      block:
+        - name: Back up the databases
+          northbound.ovn.ovsdb_backup:
+            database: "{{ item }}"
+            directory: "{{ ovn_databases_backup_directory | default(omit) }}"
+            timeout: 600
+          loop: [OVN_Northbound, OVN_Southbound]
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: ../tasks/stopped.yml
+          vars:
+            __ovn_state: Nothing was upgraded in this run.

@@ -9,7 +9,8 @@ __ovn_chassis_differing: >-
 __ovn_central_plans: >-
   {{ groups['ovn_central'] | default([]) | map('extract', hostvars | default({}), '__ovn_central_plan') | select('defined') | reject('skipped') | list }}
 __ovn_central_differing: >-
-  {{ [ovn_deploy_central | default('ovn_central')] if __ovn_central_plans | selectattr('deploy') | list or not __ovn_central_plans else [] }}
+  {{ [ovn_deploy_central | default('ovn_central') ~ __ovn_not_unreachable]
+     if __ovn_central_plans | selectattr('deploy') | list or not __ovn_central_plans else [] }}
 __ovn_central_result: "{{ __ovn_central_plans | first | default({}) }}"
 __ovn_always: "{{ __ovn_others.split(':')[1:] }}"
 
@@ -23,3 +24,9 @@ __ovn_speakers: "{{ groups['ovn_chassis'] | default([]) | northbound.ovn.bgp_hos
 __ovn_sets_ipsec: >-
   {{ ovn_ipsec is defined
      or groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | selectattr('ovn_ipsec', 'defined') | list | length > 0 }}
+
+__ovn_has_ca_copies: >-
+  {{ groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | map(attribute='ovn_pki_ca_copies', default=false) | map('bool') is any }}
+
+# The end of a pattern that excludes the hosts of tasks/unreachable.yml.
+__ovn_not_unreachable: "{{ ':!ovn_unreachable' if 'ovn_unreachable' in groups else '' }}"

@@ -96,7 +96,7 @@ class Tree:
             if not file.endswith(".md"):
                 for directory in PurePosixPath(file).parents:
                     self._below[str(directory)].add(file)
-        self._plans = dict(re.findall(r'^ +"(\w+)": "(\w+)",$', (root / _PLANS).read_text(), re.MULTILINE))
+        self._plans = dict(re.findall(r'^ +"(\w+)": "([\w.]+)",$', (root / _PLANS).read_text(), re.MULTILINE))
         self._redirects = {
             name: entry["redirect"].split(".")[-1]
             for name, entry in self._yaml("meta/runtime.yml")["plugin_routing"]["modules"].items()
@@ -136,7 +136,11 @@ class Tree:
         name = self._redirects.get(name, name)
         files = {f"plugins/{kind}/{name}.py" for kind in ("modules", "action", "filter", "inventory", "lookup", "test")}
         if name in self._plans:
-            files |= {"plugins/filter/plans.py", _PLANS, f"plugins/plugin_utils/_task/plans/{self._plans[name]}.py"}
+            files |= {
+                "plugins/filter/plans.py",
+                _PLANS,
+                f"plugins/plugin_utils/{self._plans[name].replace('.', '/')}.py",
+            }
         if with_playbooks:
             files.add(f"playbooks/{name}.yml")
         return files | self._below[f"roles/{name}"]

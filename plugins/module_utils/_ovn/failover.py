@@ -9,14 +9,27 @@ gateway chassis of a router, and to the chassis with workloads behind it.
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
 ADD_THIRD_CHASSIS = "add a third chassis that is a gateway of the router, or that runs one of its workloads"
 
 
+def fatal_losses(sessions: Mapping[str, Collection[str]]) -> list[str]:
+    """Return the gateway chassis of a router port whose loss leaves it without an active gateway.
+
+    :param sessions: for each gateway chassis, the chassis to which it has a working BFD session.
+    """
+    fatal = []
+    for lost in sorted(sessions):
+        survivors = [gateway for gateway in sessions if gateway != lost]
+        if not any(set(sessions[gateway]) - {gateway, lost} for gateway in survivors):
+            fatal.append(lost)
+    return fatal
+
+
 def stop_together(gateways: Collection[str], bfd_peers: Collection[str]) -> bool:
-    """Whether the loss of one gateway chassis of a router stops the other.
+    """Whether the loss of one of two gateway chassis stops the other.
 
     :param bfd_peers: the chassis to which any of them has a BFD session.
     """
-    return len(gateways) == 2 and set(bfd_peers) == set(gateways)
+    return len(gateways) == 2 and bool(bfd_peers) and bool(fatal_losses(dict.fromkeys(gateways, bfd_peers)))

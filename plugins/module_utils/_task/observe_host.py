@@ -26,7 +26,7 @@ Result = dict[str, Any]
 _SECONDS = 10  # for a daemon or a database
 _NORTHD_SECONDS = 30
 _RELAY = "unix:/var/run/ovn/ovnsb_relay_db.sock"
-_WITHOUT_LIBRARIES = {"daemons", "tls", "vtep", "databases", "files", "backups", "pacemaker", "kubernetes", "bgp"}
+_WITHOUT_LIBRARIES = {"daemons", "tls", "ca", "vtep", "databases", "files", "backups", "pacemaker", "kubernetes", "bgp"}
 
 
 class HostObserver:
@@ -45,6 +45,8 @@ class HostObserver:
             "sent": self._send_through_tunnels,
             "arrived": self._count_in_tunnels,
             "uplinks": self._test_uplinks,
+            "holders": partial(self._test_uplinks, attempts=1),  # silence is normal
+            "ca": self._ca,
             "bgp": self._bgp,
             "databases": self._servers,
             "files": partial(self._servers, check_file=True),
@@ -91,6 +93,11 @@ class HostObserver:
             examine(self._run, files, options)
         return files.facts()
 
+    def _ca(self, directory: str) -> Result:
+        from .._deploy.tls.ca_copy import describe_ca
+
+        return {"current": describe_ca(self._run, directory).current}
+
     def _controller(self) -> Result:
         from .._deploy.faults import controller_state, examination, workload_links
         from .._deploy.ovs.finding import to_finding
@@ -123,7 +130,7 @@ class HostObserver:
 
         return TunnelTest(self._run, self._params["db"], number).read()
 
-    def _test_uplinks(self, queries: list[Result]) -> Result:
+    def _test_uplinks(self, queries: list[Result], **options: int) -> Result:
         from .._deploy.ovs.controller_status import local_status, southbound_remotes
         from .._deploy.ovs.host import open_vswitch
         from .._diagnose.health.records import HopQuery
@@ -135,7 +142,7 @@ class HostObserver:
         with closing(Client(SOUTHBOUND, remotes, tls(self._params), _SECONDS, leader_only=False)) as southbound:
             is_active = partial(has_port, southbound, local.external_ids.get("system-id", ""))
             with UplinkTest(local, [HopQuery(**query) for query in queries], is_active) as test:
-                return {"replies": {key: reply._asdict() for key, reply in test.run().items()}}
+                return {"replies": {key: reply._asdict() for key, reply in test.run(**options).items()}}
 
     def _bgp(self) -> Result:
         from .._deploy.bgp import bird, frr

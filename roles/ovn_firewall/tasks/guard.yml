@@ -1,16 +1,11 @@
 ---
 # Keeps chassis away from the databases of this host, whether or not firewalld or ufw is active.
 - name: Install nftables if possible
+  northbound.ovn.packages:
+    names: "{{ __ovn_firewall_list | northbound.ovn.packages_of }}"
+  register: __ovn_firewall_packages
+  ignore_errors: true # verify.yml reports the consequence
   when: __ovn_firewall_refuses
-  block:
-    - name: Install nftables
-      northbound.ovn.packages:
-        names: "{{ __ovn_firewall_list | northbound.ovn.packages_of }}"
-      register: __ovn_firewall_packages
-  rescue:
-    - name: Show why nftables is missing
-      ansible.builtin.debug:
-        msg: "{{ ansible_failed_result.msg }}"
 
 - name: Install or remove the units that load the rules
   northbound.ovn.installation:

@@ -65,6 +65,12 @@ argument_specs:
       ovn_pki_ca_host:
         description: The managed host that has the CA. Defaults to the first host of the group C(ovn_central).
         type: str
+      ovn_pki_ca_copies:
+        description:
+          - Whether the C(deploy) and C(rotate_certificates) playbooks keep a copy of the CA, including its key, on every central host.
+          - The role signs with a copy while O(ovn_pki_ca_host) is unreachable or has lost the CA.
+        type: bool
+        default: false
       ovn_pki_ca_directory:
         description: Directory of the CA on O(ovn_pki_ca_host), mode 0700.
         type: path

@@ -1,7 +1,7 @@
 ---
 # Runs on the CA host, once for all hosts. With __ovn_pki_next=.new it creates the next CA beside the current one.
 - name: Create the CA
-  delegate_to: "{{ ovn_pki_ca_host }}"
+  delegate_to: "{{ __ovn_pki_signer }}"
   run_once: true
   vars:
     ansible_python_interpreter: "{{ __ovn_pki_pythons | last }}"

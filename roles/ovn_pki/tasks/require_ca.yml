@@ -14,8 +14,7 @@
   ansible.builtin.fail:
     msg: |-
       Nothing was changed. {{ __ovn_pki_lacking | join(', ') }} needs a certificate, but {{ ovn_pki_ca_host }} is unreachable or has no CA.
-      If you have a copy of {{ ovn_pki_ca_directory }}, restore it there, or on another host that you name in ovn_pki_ca_host.
-      Otherwise, move {{ ovn_pki_certificate }} away on all hosts, so that this playbook creates a new CA. Then run it again.
+      {{ __ovn_pki_without_ca }}
   run_once: true
   when:
     - __ovn_pki_lacking | length > 0

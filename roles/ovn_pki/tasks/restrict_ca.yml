@@ -6,7 +6,7 @@
     ca_key: "{{ ovn_pki_ca_directory }}/ca-key.pem"
   vars:
     ansible_python_interpreter: "{{ __ovn_pki_pythons | last }}"
-  delegate_to: "{{ ovn_pki_ca_host }}"
+  delegate_to: "{{ __ovn_pki_signer }}"
   run_once: true
   register: __ovn_pki_restricted
   ignore_unreachable: true

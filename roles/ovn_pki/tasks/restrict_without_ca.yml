@@ -2,7 +2,7 @@
 # The CA host has returned no restricted certificate: it has failed, is unreachable or has no CA, or the certificates are provided.
 - name: Check that the CA could be used
   ansible.builtin.fail:
-    msg: "{{ ovn_pki_ca_host }}: {{ __ovn_pki_restricted.msg | default('') }}"
+    msg: "{{ __ovn_pki_signer }}: {{ __ovn_pki_restricted.msg | default('') }}"
   when: __ovn_pki_restricted is failed
 
 - name: Trust a provided or different CA without restriction

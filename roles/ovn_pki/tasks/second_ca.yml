@@ -12,10 +12,9 @@
 # Hosts with certificates of a second CA could not connect to hosts with certificates of the first one.
 - name: Check that no second CA would be created
   ansible.builtin.fail:
-    msg: >-
+    msg: |-
       {{ ovn_pki_ca_host }} has no CA in {{ ovn_pki_ca_directory }}, but {{ __ovn_pki_certified | join(', ') }} already have certificates.
-      Restore that directory, or set ovn_pki_ca_host to the host that has it. To start over with a new CA, first move the certificates
-      ({{ ovn_pki_certificate }}) away on all hosts.
+      {{ __ovn_pki_without_ca }}
   run_once: true
   any_errors_fatal: true
   when: __ovn_pki_certified | length > 0

@@ -57,6 +57,6 @@
     usages: "{{ ovn_pki_usages }}"
     northbound: "{{ ovn_pki_northbound }}"
     days: "{{ ovn_pki_days }}"
-  delegate_to: "{{ ovn_pki_ca_host }}"
+  delegate_to: "{{ __ovn_pki_signer }}"
   throttle: 8 # sshd accepts 10 sessions in a connection
   register: __ovn_pki_signed

@@ -13,6 +13,6 @@
       done
     chdir: "{{ ovn_pki_ca_directory }}"
     removes: "{{ ovn_pki_ca_directory }}/ca.pem.new"
-  delegate_to: "{{ ovn_pki_ca_host }}"
+  delegate_to: "{{ __ovn_pki_signer }}"
   run_once: true
   when: ovn_pki_mode == 'authority'

@@ -4,7 +4,7 @@ __ovn_pki_packages: [openssl, python3-cryptography]
 
 # The Python of this host and of the CA host. If Ansible selects it, it can be one without the package above.
 __ovn_pki_pythons: >-
-  {{ [inventory_hostname, ovn_pki_ca_host] | map('extract', hostvars) | map(attribute='ansible_python_interpreter', default='auto')
+  {{ [inventory_hostname, __ovn_pki_signer] | map('extract', hostvars) | map(attribute='ansible_python_interpreter', default='auto')
      | map('regex_replace', '^auto.*', '/usr/bin/python3') }}
 
 # The group that can read the key, if a program needs it that does not run as root.
@@ -56,6 +56,15 @@ __ovn_pki_certificate_settings:
   user: "{{ __ovn_names_own.user | default('root') }}" # a client with ovn_pki_group can have any distribution
   group: "{{ __ovn_pki_group }}"
   authorities: "{{ __ovn_pki_authorities }}"
+
+# The host whose CA is used, after read_ca.yml.
+__ovn_pki_signer: "{{ __ovn_pki_copies.source if ovn_pki_ca_copies | bool else ovn_pki_ca_host }}"
+__ovn_pki_copies: "{{ __ovn_pki_stored.results | default([]) | northbound.ovn.ca_copies(ovn_pki_ca_host) }}"
+__ovn_pki_without_ca: |-
+  If you have a copy of {{ ovn_pki_ca_directory }}, restore it there, or on another host that you name in ovn_pki_ca_host.
+  If the CA is lost, move all certificates aside, and run the playbook again for all hosts. It then creates a new CA:
+    {{ __ovn_pki_groups | northbound.ovn.ad_hoc_command('mv {0} {0}.lost removes={0}'.format(ovn_pki_certificate)) }}
+__ovn_pki_groups: "{{ ['ovn_central', 'ovn_chassis', 'ovn_sb_relay', 'ovn_interconnect', 'ovn_vtep', 'ovn_clients'] | select('in', groups) | join(':') }}"
 
 # Suffix of the CA files: empty for the current CA, .new for the next one.
 __ovn_pki_next: ""

@@ -204,6 +204,7 @@ CAUSES = [
     ("job db", "acl", REJECTS, "add {workload: db} to except of this rule, in security_groups.jobs of the network ci"),
     ("job 192.0.2.20", "acl", REJECTS, "add {workload: db} to except"),
     ("job ci/both", "acl", REJECTS, "One refused backend closes"),
+    ("job ci/both", "acl", REJECTS, "add {workload: db} to except"),
     ("mirror 192.0.2.20", "acl", DROPS, "add {workload: mirror} to except of this rule, in security_groups.db"),
     ("internet db", "acl", DROPS, "add the address of the outside host to except"),
     ("store/guest crm/sql", "acl", "group guests drops the packet", "add 10.20.1.80, 10.20.1.5 to except"),

@@ -45,7 +45,7 @@ def test_plans_without_the_libraries_of_modules() -> None:
     """The playbooks need no Python library on the controller that ansible-core does not have."""
     block = "import importlib, sys; sys.modules.update(dict.fromkeys(('netaddr', 'ovs'))); sys.path.insert(0, '.cache')"
     load = (
-        "[importlib.import_module('ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.' + name) for "
+        "[importlib.import_module('ansible_collections.northbound.ovn.plugins.plugin_utils.' + name) for "
         f"name in {sorted({*FILES.values()})}]"
     )
     done = subprocess.run(

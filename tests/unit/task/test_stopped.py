@@ -34,3 +34,40 @@ def test_one_host_fails(tmp_path, venv, others_continue, continuing):
     assert done.returncode == 2, done.stderr
     assert '  Stopped on b.\n  no "eth9"\n  here\n  Try again.\n' in done.stdout.rpartition("fatal:")[2]
     assert sorted(re.findall(r"(\w) continues", done.stdout)) == continuing
+
+
+@pytest.mark.parametrize("venv", CORES)
+@pytest.mark.slow
+def test_hosts_stop_together_although_one_was_unreachable(tmp_path, venv):
+    later = {"ansible.builtin.debug": {"msg": "{{ inventory_hostname }} continues"}}
+    failing = {"ansible.builtin.fail": {"msg": "broken"}, "when": "inventory_hostname == 'b'"}
+    (tmp_path / "steps.yml").write_text(yaml.safe_dump([failing, later]))
+    stopped = {
+        "ansible.builtin.import_tasks": f"{ROOT}/playbooks/tasks/stopped.yml",
+        "vars": {"__ovn_state": "Halfway."},
+    }
+    block = {"block": [{"ansible.builtin.include_tasks": "steps.yml"}, later], "when": "__ovn_no_host_has_failed"}
+    connect = {"ansible.builtin.raw": "true", "when": "inventory_hostname == 'lost'"}
+    plays = [
+        {
+            "hosts": "all",
+            "tasks": [connect, {"ansible.builtin.import_tasks": f"{ROOT}/playbooks/tasks/unreachable.yml"}],
+        },
+        {
+            "hosts": "a:b:lost{{ __ovn_not_unreachable }}",
+            "any_errors_fatal": True,
+            "vars_files": [f"{ROOT}/playbooks/vars/{name}.yml" for name in ("hosts", "together")],
+            "tasks": [{**block, "rescue": [stopped]}],
+        },
+        {"hosts": "all", "tasks": [later]},
+    ]
+    (tmp_path / "play.yml").write_text(yaml.safe_dump([{**play, "gather_facts": False} for play in plays]))
+    ssh = tmp_path / "ssh"
+    ssh.write_text("#!/bin/sh\nexit 255\n")
+    ssh.chmod(0o755)
+    command = [venv / "bin/ansible-playbook", "-i", "a,b,c,lost", "-e", f"ansible_ssh_executable={ssh}", "play.yml"]
+    done = subprocess.run(command, cwd=tmp_path, env=ansible(tmp_path), capture_output=True, text=True, check=False)
+
+    assert done.returncode in (2, 4), done.stderr
+    assert "  Stopped on b.\n  broken\n  Halfway.\n  Next:" in done.stdout.rpartition("TASK")[2]
+    assert not re.findall(r"\w continues", done.stdout)

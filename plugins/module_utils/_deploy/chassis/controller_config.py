@@ -178,8 +178,8 @@ def _refuse_new_system_id(keys: Keys, current: Mapping[str, str]) -> None:
         raise Conflict(
             (
                 f'ovn-controller runs as {old}; changing it to "{new}" could leave the rows of {old} in the '
-                f"Southbound. If {new} is the right name, remove the chassis first (ovn-appctl -t ovn-controller "
-                "exit; with the role ovn_controller: ovn_controller_state: absent), and run this again"
+                f"Southbound. If you have renamed the host, set ovn_system_id: {old} for it. To rename the chassis "
+                "as well, then run northbound.ovn.remove_chassis for the host, remove the variable, and deploy"
             ),
             option="system_id",
             table="Open_vSwitch",

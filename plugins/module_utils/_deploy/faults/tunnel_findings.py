@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple, Optional
 
@@ -28,10 +28,12 @@ class Underlay(NamedTuple):
 
     :param missing_addresses: the tunnel addresses, if the host has none of them.
     :param down: the interfaces of the underlay, if none of them works.
+    :param bridged: the interfaces that have a tunnel address, although they are ports of a bridge.
     """
 
     missing_addresses: list[str]
     down: list[str]
+    bridged: Sequence[Row] = ()
 
 
 def read_underlay(run: Run, local: LocalStatus) -> Underlay:
@@ -42,7 +44,9 @@ def read_underlay(run: Run, local: LocalStatus) -> Underlay:
     if links and not underlay_links:
         return Underlay(missing_addresses=sorted(addresses), down=[])
     down = [_interface_without_link(link, local) for link in underlay_links]
-    return Underlay(missing_addresses=[], down=down if all(down) else [])
+    names = {link["ifname"] for link in underlay_links}
+    bridged = [port for port in local.interfaces if port["name"] in names and port["type"] in ("", "system")]
+    return Underlay(missing_addresses=[], down=down if all(down) else [], bridged=bridged)
 
 
 def _has_address(link: Row, addresses: Collection[str]) -> bool:
@@ -90,6 +94,12 @@ def _fault_of_underlay(
         text = f"The underlay interface {few(underlay.down)} is down or has no link, so no packet crosses a tunnel."
         remedy = "Set the interface up, and check its cable and the switch port."
         return Fault(Code.NO_LINK, text, "The host reports this state.", remedy, stops=Stops.SOME)
+    if underlay.bridged and peers:
+        port = underlay.bridged[0]
+        text = f"The tunnel address is on {port['name']}, which is a port of the bridge {port['bridge']}."
+        remedy = f"Keep the host's network configuration from setting it there again, and run {DEPLOY}."
+        return Fault(Code.TUNNEL_ADDRESS, text, "Tunnels need it on the bridge only.", remedy, stops=Stops.SOME)
+
     # Behind NAT, a host does not have its tunnel address. So that is a fault only if no tunnel is known to work.
     monitored = [peer for peer in peers.values() if peer.monitored]
     if underlay.missing_addresses and (monitored or silent) and all(peer.is_bfd_down for peer in monitored):

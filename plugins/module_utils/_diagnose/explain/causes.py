@@ -131,6 +131,7 @@ def other_faults(path: ConnectionPath, cause: Optional[Fault]) -> list[Fault]:
     if cause is None:
         faults += nat.private_source_leaves(path)
         faults += peers.address_is_of_another_network(path)
+        faults += peers.address_is_behind_a_peer(path)
     faults += physical.crossing_lacks_mapping(path)
     if cause and cause.code in (Code.ACL, Code.POLICY) and not network_rules.refusal_of(path.answer.stopped_by):
         faults += drops.rules_are_ignored(path)

@@ -193,7 +193,12 @@ def _missing_rule(drop: _Drop) -> Optional[Fault]:
     if missing is None:
         return None
     seen = missing.nearest_text or f"The default drop stops it in the switch {drop.step.datapath}."
-    return Fault(Code.ACL, missing.text, seen, missing.remedy, commands=missing.commands)
+    remedy = missing.remedy
+    sent = drop.trace.packet
+    if missing.packet.arrives and drop.noun == THE_PACKET and drop.trace.source != sent.source:
+        seen += f" {drop.trace.source} is the address of {drop.path.sender.name} after NAT."
+        remedy += f" Or ask about the receiver's own address, {drop.trace.destination}, which may need no NAT."
+    return Fault(Code.ACL, missing.text, seen, remedy, commands=missing.commands)
 
 
 def _drops_by_default(northbound: Client) -> bool:

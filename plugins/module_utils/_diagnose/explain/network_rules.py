@@ -15,11 +15,13 @@ from ..._ovn.network.generated import RouterFilter, router_filter_of
 from ..._ovn.network.names import InternalGroup, RowNames
 from ..._ovn.network.row_marks import workload_name
 from ..._ovn.network.rule_marks import marked_rule
-from ..._ovn.network.rule_records import RuleRecord
+from ..._ovn.network.rule_records import EndKind, RuleEnd, RuleRecord
 from ..._ovn.network.rule_text import packets_text, rule_title
-from .internet import is_internet
+from .internet import contains, is_internet
 from .networks import MarkedNetworks
 from .path import ConnectionPath
+from .repairs import remove_next_hop
+from .report import capitalized
 from .trace import FlowRule, PacketTrace, TraceStep
 
 _REMEDIES = {
@@ -65,8 +67,12 @@ def in_words_of_network(
         return _refused(path, trace, cause, refusal, network, is_reply)
     if rule := marked_rule(last.rule.columns):
         return _excepted(cause, rule, network)
-    if _is_filter_of_uplink(last.rule) and (hidden := _route_is_hidden(path, trace, cause, last.rule, network)):
-        return hidden
+    if _is_filter_of_uplink(last.rule):
+        specific = _route_is_hidden(path, trace, cause, last.rule, network) or _misrouted(
+            trace, cause, network, is_reply
+        )
+        if specific:
+            return specific
     return in_words_of_filter(last.rule, cause, is_reply)
 
 
@@ -79,6 +85,20 @@ def in_words_of_filter(rule: FlowRule, cause: Fault, is_reply: bool) -> Optional
         return None
     text = f"The {rule.title} drops {'the reply' if is_reply else 'the packet'}."
     return replace(cause, text=text, remedy=_REMEDIES[purpose], commands=())
+
+
+def _misrouted(trace: PacketTrace, cause: Fault, network: str, is_reply: bool) -> Optional[Fault]:
+    """Return the cause if somebody else's route has sent a packet to the uplink's filter."""
+    route = trace.last_route
+    if route is None or route.owner == network:
+        return None
+    noun = "the reply" if is_reply else "the packet"
+    return replace(
+        cause,
+        text=f"{capitalized(route.route_title)} sends {noun} to the uplink, which inside addresses do not cross.",
+        remedy=f"It is not part of the network {network}. Correct or remove it.",
+        commands=tuple(remove_next_hop(route, trace.next_hop)),
+    )
 
 
 def _excepted(cause: Fault, rule: RuleRecord, network: str) -> Fault:
@@ -120,7 +140,8 @@ def _refused(
         addresses = [trace.destination]
     else:
         addresses = _destinations(path, trace, network)
-    exceptions = few(dict.fromkeys(_as_exception(path, network, address) for address in addresses))
+    refused = [address for address in addresses if not _is_excepted(path, rule, network, address)] or addresses
+    exceptions = few(dict.fromkeys(_as_exception(path, network, address) for address in refused))
     remedy = (
         f"If the packet should pass, add {exceptions} to except of this rule, in security_groups.{rule.group} of the "
         f"network {network}. No rule that allows can override it."
@@ -147,6 +168,18 @@ def _destinations(path: ConnectionPath, trace: PacketTrace, network: str) -> lis
     if balancer and balancer.is_attached:
         return [trace.packet.destination, *addresses]
     return [trace.packet.destination]
+
+
+def _is_excepted(path: ConnectionPath, rule: RuleRecord, network: str, address: str) -> bool:
+    if any(end.kind is EndKind.ADDRESS and contains(end.name, address) for end in rule.excepted):
+        return True
+    name = _workload_with(path, network, address)
+    if name is None or path.network.northbound is None:
+        return False
+    workload = MarkedNetworks(path.network.northbound).stored(network, with_workloads=True).workloads[name]
+    ends = {RuleEnd(EndKind.WORKLOAD, name), RuleEnd(EndKind.SUBNET, workload.subnet)}
+    ends.update(RuleEnd(EndKind.GROUP, group) for group in workload.groups)
+    return not ends.isdisjoint(rule.excepted)
 
 
 def _as_exception(path: ConnectionPath, network: str, address: str) -> str:

@@ -16,7 +16,7 @@ from ..._base.errors import few
 from ..._ovn.fault import Code, Fault
 from ..._ovn.network.peer_consents import PeerConsent
 from .crossing import NetworkCrossing, find_crossing
-from .internet import contains
+from .internet import contains, is_internet
 from .network_rules import refusal_of
 from .networks import MarkedNetworks, NetworkSubnet
 from .path import ConnectionPath
@@ -58,6 +58,25 @@ def address_is_of_another_network(path: ConnectionPath) -> Iterator[Fault]:
     if fault:
         text = f"The packet leaves by the uplink, and does not reach {crossing.destination} of {crossing.other}."
         yield Fault(fault.code, f"{text} {fault.text}", fault.seen, fault.remedy)
+
+
+def address_is_behind_a_peer(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield a fault if the packet leaves by the uplink, although a peer's workload routes its destination."""
+    own = path.sender.network
+    destination = path.trace.packet.destination
+    if not path.exits or own is None or path.network.northbound is None or is_internet(destination):
+        return
+    networks = MarkedNetworks(path.network.northbound)
+    for network, peer in networks.consents:
+        route = networks.route_to(peer, destination) if network == own else None
+        if route and not route.cidr.endswith("/0"):
+            yield Fault(
+                Code.NO_TRANSIT,
+                f"The packet leaves by the uplink. {route.cidr} is behind {peer}/{route.workload}, "
+                "but a peer gives no transit to its routes.",
+                "A link carries only the subnets of its two networks.",
+                f"Connect to {route.workload} itself and let it forward the packets, or give {own} its own route.",
+            )
 
 
 def _cause(path: ConnectionPath, crossing: NetworkCrossing) -> Optional[Fault]:

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from functools import cached_property
 from typing import NamedTuple, Optional
 
-from ..._base.addresses import ips_of, link_local
+from ..._base.addresses import host, ips_of, link_local
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.graph.ports import Address, Network, Row
 from ..._ovn.graph.routers import Router, Routers
@@ -183,7 +183,17 @@ def _in_physical_network(router: Router, hop: RouterHop, localnets: list[Row]) -
         router_ip=_source_address(addresses, hop.address),
         gateway_port=router.gateways.get(hop.port, ""),
         vlans={port["options"].get("network_name", ""): port["tag"] or 0 for port in localnets},
+        public_addresses=_public_addresses(router, addresses),
+        nat_macs=[nat["external_mac"].lower() for nat in router.nat if nat["external_mac"]],
     )
+
+
+def _public_addresses(router: Router, of_port: list[Address]) -> list[str]:
+    networks = [address for address in of_port if address.ip and not address.is_link_local]
+    candidates = [str(address.ip) for address in networks] + [nat["external_ip"] for nat in router.nat]
+    for balancer in router.balancers:
+        candidates += map(host, balancer["vips"])
+    return sorted(ip for ip in set(ips_of(candidates)) if any(network.is_neighbor(ip) for network in networks))
 
 
 def _source_address(addresses: list[Address], next_hop: str) -> str:

@@ -51,6 +51,8 @@ class RouterHop(NamedTuple):
     :param gateway_port: the port binding that the active gateway claims.
     :param vlans: the tag in each physical network of the switch; 0 for none.
     :param owner: the switch port with the address.
+    :param public_addresses: the router's addresses in the physical network, including floating IPs and VIPs.
+    :param nat_macs: the MAC addresses with which other chassis answer for distributed floating IPs.
     """
 
     router: str
@@ -64,6 +66,8 @@ class RouterHop(NamedTuple):
     vlans: Mapping[str, int] = {}
     binding: Optional[HopBinding] = None
     owner: str = ""
+    public_addresses: Sequence[str] = ()
+    nat_macs: Sequence[str] = ()
 
     def to_result(self) -> dict[str, Any]:
         """Return the record for the result of a module."""

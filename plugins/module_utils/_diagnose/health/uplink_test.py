@@ -54,13 +54,13 @@ class UplinkTest(ExitStack):
         self._macs: dict[str, set[str]] = {query.key: set() for query in queries}
         self._sources: dict[str, set[str]] = {query.key: set() for query in queries}  # the MAC addresses that asked
 
-    def run(self) -> dict[str, HopReply]:
+    def run(self, attempts: int = len(_WAITS)) -> dict[str, HopReply]:
         """Return the reply to each query, by its key."""
         for network in {query.network for query in self._queries}:
             self._listen_to(network)
-        for seconds in _WAITS:
+        for seconds in _WAITS[:attempts]:
             self._ask(self._unanswered(), seconds, as_router=False)
-        for seconds in _WAITS:
+        for seconds in _WAITS[:attempts]:
             own = [query for query in self._unanswered() if self._may_ask_as_router(query)]
             self._ask(own, seconds, as_router=True)
         for listener in self._listeners:

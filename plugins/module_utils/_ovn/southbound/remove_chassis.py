@@ -104,11 +104,14 @@ def _refuse(remains: Remains, name: str, age: int, release_ports: bool) -> None:
             name,
             (
                 f"{name} last reported {silent:.0f} seconds ago and may only be restarting. "
-                f"Wait until it is {age} seconds, or set min_age"
+                f"Wait until it is {age} seconds, or lower ovn_remove_chassis_age (in a task: min_age)"
             ),
         )
     if remains.ports and not release_ports:
-        remedy = "Start these workloads on another chassis first, or set release_ports if they no longer exist"
+        remedy = (
+            "Start these workloads on another chassis first. "
+            "If they no longer exist, set ovn_remove_chassis_ports=true (in a task: release_ports)"
+        )
         raise _conflict(
             name,
             f"{name} still has ports: {few(remains.ports, _LISTED)}. {remedy}",

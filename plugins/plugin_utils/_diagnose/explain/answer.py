@@ -15,7 +15,11 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import ANY_SMALL, PacketKind
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import (
+    ANY_SMALL,
+    PacketKind,
+    PacketRole,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal, nbctl
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops, Trait
 
@@ -110,6 +114,8 @@ def _conclude(clues: Clues) -> Conclusion:
     cause = first_fault(STEPS_WITHOUT_AN_ANSWER, clues)
     if cause and cause.code is Code.OUTSIDE_SILENT and clues.observed.path.to_internet:
         return Conclusion(untested=[Untested(Gap.REAL_DESTINATION, clues.observed.packet.destination)])
+    if cause and cause.code is Code.OUTSIDE_SILENT and not clues.observed.answers(PacketRole.PING):
+        cause = first(fault for fault in clues.observed.path.faults if fault.code is Code.NO_TRANSIT) or cause
     return Conclusion(cause=cause) if cause else Conclusion(hints=[Hint.DATAGRAMS_ARRIVE])
 
 

@@ -132,6 +132,14 @@ def _flows_lack_a_tunnel(loss: PacketLoss) -> Optional[Fault]:
     return first(finding for finding in findings if finding.code in (Code.NO_TUNNEL, Code.TUNNEL_DOWN))
 
 
+def _arrives_through_a_dead_tunnel(loss: PacketLoss) -> Optional[Fault]:
+    """A trace assumes that Open vSwitch has decapsulated the packet. A fault of the tunnel says otherwise."""
+    if not loss.is_total or loss.end.place.kind is not PlaceKind.UNDERLAY:
+        return None
+    senders = [sighting.chassis for sighting in loss.journey if sighting.chassis != loss.chassis]
+    return first(loss.findings.between(loss.chassis, senders[-1])) if senders else None
+
+
 def _no_flow_matches(loss: PacketLoss) -> Optional[Fault]:
     trace = _exact_trace(loss)
     if not trace or not trace.drops or trace.workloads:
@@ -251,6 +259,7 @@ CHASSIS_STEPS = (
     _flows_send_it_into_a_tunnel,
     _flows_are_outdated,
     _flows_lack_a_tunnel,
+    _arrives_through_a_dead_tunnel,
     _no_flow_matches,
     _flow_drops,
     _flows_send_it_to_a_workload,

@@ -12,6 +12,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.re
 
 from .task_results import Result
 
+_MOST_ADDRESSES = 256  # for one gateway chassis, since each request is a broadcast
+
 
 def query_for(hop: RouterHop, networks: Collection[str]) -> Optional[HopQuery]:
     """Return the query for a gateway with these physical networks; `None` if none of them has the next hop."""
@@ -39,3 +41,17 @@ def queries_of_chassis(observed: Mapping[str, Result], name: str) -> list[HopQue
         else:
             queries.setdefault(query.key, query)
     return list(queries.values())
+
+
+def address_queries(observed: Mapping[str, Result], name: str) -> list[HopQuery]:
+    """Return a query for each public address of the routers whose active gateway is this chassis."""
+    registered = {chassis["name"]: chassis for chassis in observed.get("chassis", {}).get("chassis", ())}
+    if name not in registered:
+        return []
+    active = {port["port"] for port in registered[name]["gateway_ports"] if port["active"]}
+    queries: set[HopQuery] = set()
+    for hop in map(RouterHop.parse, observed["hops"].get("hops", ())):
+        query = query_for(hop, registered[name]["bridge_mappings"])
+        if query and hop.gateway_port in active:
+            queries.update(query._replace(address=address) for address in hop.public_addresses)
+    return sorted(queries)[:_MOST_ADDRESSES]

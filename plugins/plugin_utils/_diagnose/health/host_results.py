@@ -100,6 +100,7 @@ class CertificateState(NamedTuple):
     problems: list[str]
     days_left: Optional[int]
     signers: list[SigningCa]
+    authority: Optional[str]
 
     @classmethod
     def parse(cls, result: Result) -> CertificateState:
@@ -109,7 +110,7 @@ class CertificateState(NamedTuple):
             if authority["fingerprint"] == result["authority"]:
                 signers.append(SigningCa(authority["common_name"], authority["days_left"]))
         problems = [problem.partition(". ")[0].removesuffix(".") for problem in result["problems"]]
-        return cls(problems, result["days_left"], signers)
+        return cls(problems, result["days_left"], signers, result["authority"])
 
 
 class ChassisMtu(NamedTuple):

@@ -24,13 +24,17 @@ def report_failures(report: HealthReport, failures: Mapping[str, TaskFailure]) -
         if host in report.failed_hosts:
             continue
         report.failed_hosts.add(host)
-        if failure.is_disk_full:
+        commands = []
+        if failure.lacks_library:
+            text = "it lacks the Python library ovs, so it is not deployed yet. Deploy it."
+            commands.append(playbook("deploy", "--limit", host))
+        elif failure.is_disk_full:
             text = "a disk is full, so Ansible cannot run the checks. Free disk space, and check again."
         elif failure.is_unreachable:
             text = f"unreachable: {' '.join((failure.message or '').split())}"
         else:
             text = f"the check failed: {failure.message or ''}"
-        report.problem(About.HOSTS, text, host, cause=True)
+        report.problem(About.HOSTS, text, host, cause=True, commands=commands)
 
 
 def check_hosts_respond(report: HealthReport, site: CheckedSite) -> None:
@@ -101,6 +105,19 @@ def _check_ca_expiry(report: HealthReport, certificate: CertificateState, thresh
                 "Replace it with northbound.ovn.rotate_certificates."
             )
             report.add(severity, About.CERTIFICATES, text)
+
+
+def check_ca_exists(report: HealthReport, site: CheckedSite) -> None:
+    """Warn if no host can issue certificates."""
+    hosts = site.stored_cas.ok
+    if site.ca_holders or not hosts or site.excluded_hosts or site.stored_cas.failed:
+        return
+    if not any(certificate.authority for certificate in site.certificates.ok.values()):
+        return
+    text = "No responding host has the CA, so certificates cannot be issued or renewed."
+    if site.unreachable_hosts.isdisjoint(site.inventory.central):
+        text += " Restore your copy on ovn_pki_ca_host. Without a copy, deploy explains how to create a new CA."
+    report.warning(About.CERTIFICATES, text)
 
 
 def check_disks(report: HealthReport, site: CheckedSite) -> None:

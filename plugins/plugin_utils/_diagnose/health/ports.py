@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import re
 from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery, HopReply
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import nbctl
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code
 
@@ -79,6 +81,15 @@ class _UnclaimedInterface(NamedTuple):
     iface_id: str
 
 
+def check_some_workload_is_attached(report: HealthReport, site: CheckedSite) -> None:
+    """Note that ports wait for workloads and no chassis has any, as after a power loss."""
+    if len(site.chassis.ok) < len(site.inventory.chassis):
+        return
+    down = {port.name for port in site.down_ports.value or () if not port.is_gateway and not port.may_be_down}
+    if down and all(down.issuperset(chassis.attached) for chassis in site.chassis.ok.values()):
+        report.has_no_attached_workload = True
+
+
 def check_port_bindings(report: HealthReport, site: CheckedSite) -> None:
     """Report enabled ports that are unbound or not up."""
     choices = site.choices.value
@@ -143,7 +154,8 @@ def _describe_down_port(port: DownPort, unclaimed: dict[str, _UnclaimedInterface
             f'"{similar.iface_id}". If it is meant, set iface-id={port.name}.'
         )
     # the same reason of many ports is one finding
-    return port.reason.replace(f"iface-id={port.name}", f"iface-id={PLACEHOLDER}")
+    reason = re.sub(r"external_ids:iface-id-ver=[\w-]+", "the port's iface-id-ver", port.reason)
+    return reason.replace(f"iface-id={port.name}", f"iface-id={PLACEHOLDER}")
 
 
 def check_backends_have_started(report: HealthReport, site: CheckedSite) -> None:
@@ -173,4 +185,22 @@ def check_address_conflicts(report: HealthReport, site: CheckedSite) -> None:
     for text in conflicts.value:
         report.warning(About.ADDRESSES, text)
     if not conflicts.value:
-        report.state.append("no address conflicts were found")
+        report.state.append("no address conflicts were found in the Northbound")
+
+
+def check_public_addresses(report: HealthReport, site: CheckedSite) -> None:
+    """Report machines in a physical network that answer for an address of a router."""
+    for host, replies in site.address_holders.ok.items():
+        for hop in site.next_hops.value or ():
+            for network, vlan in hop.vlans.items():
+                query = HopQuery(network, vlan, hop.address)
+                upstream = site.uplinks.ok.get(host, {}).get(query.key, HopReply())  # it may use proxy ARP
+                expected = {hop.router_mac, *hop.nat_macs, *upstream.macs}
+                for address in hop.public_addresses:
+                    reply = replies.get(query._replace(address=address).key, HopReply())
+                    for mac in sorted(set(reply.macs) - expected):
+                        text = (
+                            f'the machine {mac} in the physical network "{network}" also answers for {address}, '
+                            "so connections can reach it instead. Change the address of one of them."
+                        )
+                        report.problem(About.ADDRESSES, text, hop.router)

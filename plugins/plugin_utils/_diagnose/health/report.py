@@ -14,6 +14,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, Terminal
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 
+from .risks import Risk, risk_texts
 from .summary import next_line
 
 # The report replaces this in a text by the host or port of the finding, or by the word NAME if it has several.
@@ -125,6 +126,8 @@ class HealthReport:
     state: list[str] = field(default_factory=list)
     unknown: list[str] = field(default_factory=list)
     findings: list[HealthFinding] = field(default_factory=list)
+    risks: list[Risk] = field(default_factory=list)
+    has_no_attached_workload: bool = False
     failed_hosts: set[str] = field(default_factory=set)
 
     def add(
@@ -174,6 +177,7 @@ class HealthReport:
         problems = self.groups(Severity.PROBLEM)
         warnings = self.groups(Severity.WARNING)
         lines = [f"ok       {line}" for line in self.state]
+        lines += [f"risk     {line}" for line in risk_texts(self.risks)]
         lines += [f"unknown  {line}" for line in self.unknown]
         lines += [f"PROBLEM  {group.line}" for group in problems]
         lines += [f"warning  {group.line}" for group in warnings]
@@ -181,6 +185,7 @@ class HealthReport:
             "healthy": not problems,
             "problems": [group.to_result() for group in problems],
             "warnings": [group.to_result() for group in warnings],
+            "risks": [risk.to_result() for risk in dict.fromkeys(self.risks)],
             "state": self.state,
             "unknown": self.unknown,
             "lines": [*lines, next_line(terminal or Terminal())],

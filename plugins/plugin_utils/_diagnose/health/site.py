@@ -146,6 +146,7 @@ class CheckedSite:
         servers = [*inventory.central, *inventory.interconnect]
         self.databases = self._databases()
         self.backups = self._results("backups", servers, "files", parse_backup_files)
+        self.stored_cas: TaskResults[str] = self._results("ca", inventory.hosts, "current", itemgetter("current"))
         self.pacemaker = self._results("pacemaker", inventory.central, "rc", PacemakerState.parse)
         self.relays = self._results("relay", inventory.relays, "tables", parse_relay_nb_cfg)
         # the number of the configuration that has reached the Southbound; None in check mode
@@ -163,6 +164,7 @@ class CheckedSite:
         )
         self.next_hops = self._query("hops", "hops", parse_next_hops)
         self.uplinks = self._results("uplinks", inventory.chassis, "replies", parse_hop_replies)
+        self.address_holders = self._results("holders", inventory.chassis, "replies", parse_hop_replies)
         self.unparsable_rules = self._query("rules", "rules", parse_unparsable_rules)
         self.subnets = self._query("subnets", "mtus", SubnetSettings.parse)
         # Routes change seldom, so they count even if a database does not work.
@@ -259,6 +261,12 @@ class CheckedSite:
                 gateway = f"the gateway {port}" if len(ports) > 1 else "the gateway"
                 titles[f"cr-{port}"] = f"{gateway} of {router.name}"
         return titles
+
+    @cached_property
+    def ca_holders(self) -> list[str]:
+        """The hosts that have the key of a CA whose certificates are in use."""
+        in_use = {certificate.authority for certificate in self.certificates.ok.values()}
+        return [host for host, fingerprint in self.stored_cas.ok.items() if fingerprint in in_use]
 
     # The faults that explain others
 

@@ -20,6 +20,7 @@ from . import (
     next_hops,
     pair,
     ports,
+    redundancy,
     routers,
     rules,
     southbound,
@@ -34,6 +35,7 @@ STEPS = (
     hosts.check_hosts_respond,
     hosts.check_clocks,
     hosts.check_certificates,
+    hosts.check_ca_exists,
     # Database servers
     members.check_servers_were_read,
     hosts.check_disks,
@@ -78,6 +80,7 @@ STEPS = (
     subnets.check_disabled_links,
     ports.check_disabled_ports,
     ports.check_links_of_workloads,
+    ports.check_some_workload_is_attached,
     ports.check_port_bindings,
     ports.check_backends_have_started,
     next_hops.check_next_hops,
@@ -86,6 +89,7 @@ STEPS = (
     routers.check_failover,
     routers.check_route_learning,
     ports.check_address_conflicts,
+    ports.check_public_addresses,
     # Integrations
     bgp.check_announcements,
     bgp.check_enough_chassis,
@@ -94,6 +98,8 @@ STEPS = (
     bgp.count_sessions,
     kubernetes.check_services,
     kubernetes.check_active_controller,
+    # Last, because it depends on all other findings
+    redundancy.check_redundancy,
 )
 
 

@@ -42,12 +42,16 @@ class HealthSummary(NamedTuple):
     warnings: Sequence[ShownFinding]
     unknown: Sequence[str]
     state: Sequence[str]
+    risks: Sequence[str] = ()
+    has_no_attached_workload: bool = False
 
     def lines(self, terminal: Terminal) -> list[str]:
         """Return the answer without its next step. A failure does not list what works."""
         blocks = [problem.lines("PROBLEM", terminal) for problem in self.problems]
         blocks += [warning.lines("warning", terminal) for warning in self.warnings]
         blocks += [[f"unknown  {text}"] for text in self.unknown]
+        if not self.problems:
+            blocks += [[f"risk     {text}"] for text in self.risks]
         below = _first_blocks(blocks, _BELOW_VERDICT)
         if self.problems:
             shown = _first_blocks(blocks, _IN_FAILURE)
@@ -67,6 +71,8 @@ class HealthSummary(NamedTuple):
             counts.append(f"{len(self.unknown)} unknown")
         if self.problems:
             return f"OVN is not healthy: {', '.join(counts)}."
+        if self.has_no_attached_workload:
+            return f"OVN is running, but no workload is attached: {', '.join(counts)}."
         if self.unknown:
             return f"OVN is healthy as far as it was checked: {', '.join(counts)}."
         return f"OVN is healthy: {', '.join(counts)} in what was checked."

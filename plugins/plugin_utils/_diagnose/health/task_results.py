@@ -31,6 +31,7 @@ class TaskFailure(NamedTuple):
     message: Optional[str]
     is_unreachable: bool
     is_disk_full: bool
+    lacks_library: bool
     code: Optional[str]
     table: Optional[str]
 
@@ -43,6 +44,7 @@ class TaskFailure(NamedTuple):
             message=result.get("msg"),
             is_unreachable=bool(result.get("unreachable")),
             is_disk_full="No space left on device" in output,
+            lacks_library="required Python library (ovs)" in output and "ansible_python_interpreter to" not in output,
             code=failure.get("code"),
             table=failure.get("table"),
         )

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -18,6 +19,11 @@ MOST_DETAILS = 10  # lines between the verdict and the next step, so that both a
 def playbook_command(name: str, *arguments: str) -> str:
     """Return the command that runs a playbook of the collection with the inventory of this run."""
     return playbook(name, *arguments).line(Terminal(inventory_options=inventory_options()))
+
+
+def ad_hoc_command(pattern: str, command: str) -> str:
+    """Return the command that runs a program as root on some hosts of this run's inventory."""
+    return shlex.join(["ansible", *inventory_options(), pattern, "--become", "-a", command])
 
 
 def inventory_options() -> list[str]:
@@ -43,8 +49,11 @@ def failure_lines(result: Mapping[str, Any]) -> list[str]:
     return lines + [line for line in errors.strip().splitlines()[-3:] if line not in lines]
 
 
-def stopped_lines(results: Mapping[str, Mapping[str, Any]]) -> list[str]:
-    """Return each reason once, with the hosts that have failed for it."""
+def stopped_lines(results: Mapping[str, Mapping[str, Any]], state: str = "", is_check: bool = False) -> list[str]:
+    """Return each reason once, with the hosts that have failed for it.
+
+    :param state: the state in which an operation leaves the site.
+    """
     hosts_by_reason: dict[tuple[str, ...], list[str]] = {}
     for host, result in results.items():
         if result:
@@ -52,6 +61,11 @@ def stopped_lines(results: Mapping[str, Mapping[str, Any]]) -> list[str]:
     lines = []
     for reason, hosts in hosts_by_reason.items():
         lines += ["Stopped." if hosts == ["localhost"] else f"Stopped on {', '.join(hosts)}.", *reason]
+    if not lines:
+        lines.append("Stopped, because a host is unreachable. Its error is shown above.")
+    if state:
+        lines.append("Check mode changed nothing." if is_check else state)
+        lines.append("Next: correct the cause, and run the same command again. It continues where this run stopped.")
     return lines
 
 

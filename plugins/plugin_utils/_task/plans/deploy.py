@@ -59,7 +59,7 @@ def central_differences(
         "firewall": _needing(found, "firewall"),
         "first": all(result["new"] for result in found.values()),
         # The first host has created the cluster, and leads it. A leader does not respond while it writes a backup.
-        "backup": hosts[-1:] if needs_backup else [],
+        "backup": (hosts[1:3] or hosts) if needs_backup else [],
         "notes": notes,
         "refusals": list(_lost(found, mode)) if reaches_all else [],
     }

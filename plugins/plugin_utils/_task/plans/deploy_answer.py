@@ -51,6 +51,9 @@ def deploy_answer(hostvars: HostVars, run: Mapping[str, Any]) -> list[str]:
         ]
     differs = any([central.get("deploy"), central.get("firewall"), chassis.get("chassis"), chassis.get("firewall")])
     differences = [*central.get("notes", []), *chassis.get("notes", [])]
+    if copies := [host for host in this_run.hosts if variables[host].get("__ovn_pki_copied", {}).get("changed")]:
+        differs = True
+        differences.append(f"{few(copies)}: no current copy of the CA")
     return [
         _verdict(this_run, differs),
         *_shortened(differences),
@@ -67,7 +70,8 @@ def _registered(variables: HostVars, name: str) -> Any:
 def _failures(failed: Sequence[str], variables: HostVars) -> Iterator[str]:
     results = {host: variables[host].get("ansible_failed_result", {}) for host in failed}
     yield f"The run has failed on {few(failed)}, and completed on the other hosts."
-    yield from stopped_lines(results)
+    if any(results.values()):
+        yield from stopped_lines(results)
     if without_result := [host for host in failed if not results[host]]:
         yield f"{few(without_result)}: unreachable, or a task has failed. The lines with 'fatal' above have the reason."
     yield "Next: correct this, and run the same command again."
@@ -99,7 +103,7 @@ def _work_left(variables: HostVars) -> Iterator[str]:
         yield f"Deploy all chassis: {playbook_command('deploy')}"
     gateways = _registered(variables, "__ovn_deploy_gateways")
     if gateways and "single_gateways" not in gateways:
-        yield "It is unknown whether each router has a standby gateway: the first central host did not answer."
+        yield "It is unknown whether each router has a standby gateway: the central host did not answer."
     elif single := gateways.get("single_gateways"):
         routers = sorted({port["router"] for port in single})
         available = sorted({name for port in single for name in port["available"]})

@@ -11,6 +11,7 @@ from typing import Any
 from ansible.errors import AnsibleFilterError
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport, Severity
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.risks import risk_texts
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.steps import check
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.summary import HealthSummary, ShownFinding
@@ -40,7 +41,14 @@ def health(
     site = CheckedSite(hostvars, all_groups, thresholds, int(election_timer))
     report = check(site)
     problems = _shown(report, site, Severity.PROBLEM)
-    summary = HealthSummary(problems, _shown(report, site, Severity.WARNING), report.unknown, report.state)
+    summary = HealthSummary(
+        problems,
+        _shown(report, site, Severity.WARNING),
+        report.unknown,
+        report.state,
+        risk_texts(report.risks),
+        report.has_no_attached_workload,
+    )
     terminal = Terminal(site.responding_central_host, inventory_options=inventory_options())
     return {**report.result(terminal), "summary": summary.lines(terminal) + summary.next_step(terminal)}
 

@@ -13,14 +13,18 @@ A drain has two rounds of its own: `gateways` reads the databases, and `takeover
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime, timezone
 from functools import cached_property
 from typing import Any, Optional
 
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.hop_queries import queries_of_chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.hop_queries import (
+    address_queries,
+    queries_of_chassis,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.task_results import (
     ROUNDS,
     Result,
@@ -100,6 +104,8 @@ class HostRounds:
         wanted: Observations = {"daemons": {"now": datetime.now(timezone.utc).isoformat()}}
         if self.tls_files:
             wanted["tls"] = {**self.tls_files, "common_name": str(settings.get("ovn_system_id", self._host))}
+        if self.tls_files and self._may_have_ca():
+            wanted["ca"] = {"directory": settings.get("ovn_pki_ca_directory", "/etc/ovn/pki")}
         if self.tls_files and self._is_in("ovn_vtep"):
             wanted["vtep"] = {
                 "private_key": settings.get("ovn_vtep_private_key", "/etc/ovn/vtep/key.pem"),
@@ -111,6 +117,12 @@ class HostRounds:
         if has_cluster and (self._is_in("ovn_central") or self._is_in("ovn_kubernetes")):
             wanted["kubernetes"] = {}
         return wanted
+
+    def _may_have_ca(self) -> bool:
+        """A CA host outside the checked hosts is the operator's own arrangement."""
+        central = self._groups["ovn_central"]
+        is_own_ca = self._settings.get("ovn_pki_mode", "authority") == "authority"
+        return is_own_ca and self._host in central and self._settings.get("ovn_pki_ca_host", self._host) in central
 
     def _of_servers(self) -> Observations:
         names = []
@@ -161,14 +173,18 @@ class HostRounds:
         chassis = observed.get("controller", {}).get("chassis")
         if chassis and chassis["forwards"] and chassis["external_ids"].get("ovn-bridge-mappings"):
             wanted.update(self._of_uplinks())
+            wanted.update(self._queries("holders", address_queries))
         return wanted
 
     def _of_uplinks(self) -> Observations:
+        return self._queries("uplinks", queries_of_chassis)
+
+    def _queries(self, observation: str, choose: Callable[[Mapping[str, Result], str], list[HopQuery]]) -> Observations:
         name = str(self._settings.get("ovn_system_id", self._host))
         for central in self._groups["ovn_central"]:
-            queries = queries_of_chassis(self._observed(central), name)
+            queries = choose(self._observed(central), name)
             if queries:
-                return {"uplinks": {"queries": [query._asdict() for query in queries]}}
+                return {observation: {"queries": [query._asdict() for query in queries]}}
         return {}
 
     def _reader(self) -> Optional[str]:

@@ -945,7 +945,7 @@ def test_connected_site() -> None:
     ],
 )
 def test_problems_of_a_connected_site(path: str, value: Any, says: str) -> None:
-    (line,) = [line for line in connected(path, value)["lines"] if not line.startswith(("ok ", "next "))]
+    (line,) = [line for line in connected(path, value)["lines"] if not line.startswith(("ok ", "risk ", "next "))]
     assert says in line
 
 
@@ -1169,3 +1169,15 @@ def test_failover_needs_a_third_bfd_peer(others: list[str]) -> None:
     put(hosts, "h1.controller.chassis.bfd_peers", ["h2", *others])
     put(hosts, "h2.controller.chassis.bfd_peers", ["h1", *others])
     assert ("it stops if either h1 or h2 fails" in str(report(hosts)["warnings"])) is not bool(others)
+
+
+def test_risks_of_a_cluster_that_has_lost_a_member() -> None:
+    def at_risk(hosts: dict[str, Any], loses: str) -> set[str]:
+        return {risk["host"] for risk in report(hosts)["risks"] if risk["loses"] == loses}
+
+    hosts = site()
+    assert not at_risk(hosts, "database") | at_risk(hosts, "ovn-northd")
+    hosts["c3"] = {"daemons": {"unreachable": True, "msg": "no route"}}
+    put(hosts, "c2.daemons.daemons.ovn-northd.status", "paused")
+    assert at_risk(hosts, "database") == {"c1", "c2"}
+    assert at_risk(hosts, "ovn-northd") == {"c1"}

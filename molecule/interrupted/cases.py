@@ -1,0 +1,110 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Kill each operation after some of its changing tasks. A second run must finish it, and the result survive a reboot.
+
+LAB_SEED selects three tasks of each operation, and defaults to the date. LAB_POINTS replaces them, by `all` or by
+numbers such as `4,7`.
+"""
+
+from __future__ import annotations
+
+import os
+import random
+import time
+
+import pytest
+from ansible_collections.northbound.ovn.tests.support.lab_site import CENTRAL, LabSite, eventually
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+
+CHASSIS = ("h1", "h2")
+
+
+@pytest.fixture(name="site")
+def _site():
+    return LabSite("interrupted")
+
+
+def points(count):
+    chosen = os.environ.get("LAB_POINTS")
+    if chosen == "all":
+        return range(1, count + 1)
+    if chosen:
+        return [int(point) for point in chosen.split(",")]
+    seed = os.environ.get("LAB_SEED", time.strftime("%F"))
+    print(f"LAB_SEED={seed}")
+    return sorted(random.Random(seed).sample(range(1, count + 1), 3))
+
+
+def interrupt(site, arguments, prepare, affected, finish=lambda: None):
+    """Count the changing tasks in one whole run, and then repeat it with interruptions."""
+    prepare()
+    count = len(site.changing_tasks(arguments))
+    finish()
+    for point in points(count):
+        prepare()
+        done = site.changing_tasks(arguments, stop_after=point)
+        site.playbook(arguments)
+        site.reboot(*affected)
+        eventually(lambda: all(site.works(host, "ovn-nbctl --no-leader-only -t 2 --wait=sb sync") for host in CENTRAL))
+        finish()
+        if set(affected) & set(CHASSIS):
+            attach_workloads(site)
+        eventually(lambda: site.works("h1", "ip netns exec web-h1 ping -c 1 -W 1 10.1.0.12"))
+        site.wait_until_healthy()
+        print(f"POINT {len(done)} of {count} of {arguments}: {done[-1]}")
+
+
+def attach_workloads(site):
+    site.module("ovn_chassis", "vif", port="web-{{ inventory_hostname }}")
+
+
+def test_deploy(site):
+    def create_network():
+        workloads = {"web-h1": {"address": "10.1.0.11"}, "web-h2": {"address": "10.1.0.12"}}
+        site.module("c1", "network", name="shop", subnets={"web": {"cidr": "10.1.0.0/24"}}, workloads=workloads)
+
+    site.reset_inventory()
+    site.set_group("ovn_central", *CENTRAL)
+    site.set_group("ovn_chassis", *CHASSIS)
+    interrupt(site, "deploy", lambda: site.reinstall(*CENTRAL, *CHASSIS), CENTRAL + CHASSIS, create_network)
+
+
+def test_replace_member(site):
+    def has_the_ca_again():
+        assert site.works("c1", "test -s /etc/ovn/pki/ca-key.pem")
+
+    interrupt(site, "replace_member -e ovn_host=c1", lambda: site.reinstall("c1"), ["c1"], has_the_ca_again)
+
+
+def test_rotate_certificates(site):
+    earlier = {site.shell("c1", "cat /etc/ovn/pki/ca.pem")}
+
+    def all_have_one_new_ca():
+        (copy,) = {site.shell(host, "cat /etc/ovn/pki/ca.pem") for host in CENTRAL}
+        assert {site.shell(host, "cat /etc/ovn/tls/ca.pem") for host in CENTRAL + CHASSIS} == {copy}
+        assert copy not in earlier
+        earlier.add(copy)
+
+    arguments = "rotate_certificates -e ovn_rotate_certificates_authority=true -e ovn_rotate_certificates_age=0"
+    interrupt(site, arguments, lambda: None, CENTRAL + CHASSIS, all_have_one_new_ca)
+
+
+def uses_tls(site):
+    return "ssl:" in site.shell("h1", "ovs-vsctl get Open_vSwitch . external_ids:ovn-remote")
+
+
+def test_convert(site):
+    interrupt(site, "convert", lambda: site.set_variables(ovn_tls=not uses_tls(site)), CENTRAL + CHASSIS)
+
+
+def test_take_over(site):
+    def deploy_like_kolla():
+        site.run(f"ansible-playbook {ROOT}/molecule/take_over/kolla.yml")
+        for host in CENTRAL:
+            site.shell(host, "rm -f /etc/ovn/taken-over.json")
+
+    site.set_variables(ovn_tls=False)
+    site.playbook("convert")
+    arguments = "take_over -e ovn_take_over_confirm=true"
+    interrupt(site, arguments, deploy_like_kolla, CENTRAL, lambda: site.playbook("deploy"))

@@ -1,0 +1,266 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A small site grows, loses each of its hosts, and is repaired with the commands that the playbooks print."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from ansible_collections.northbound.ovn.tests.support.lab_site import CENTRAL, LabSite, eventually
+
+CHASSIS = ("h1", "h2", "h3")
+FLOATING_IPS = {"h1": "203.0.113.21", "h2": "203.0.113.22"}
+UPLINK = {"network": "public", "gateway": "203.0.113.254/24", "addresses": "203.0.113.10-203.0.113.99"}
+SHOP = {
+    "name": "shop",
+    "uplink": UPLINK,
+    "subnets": {"front": {"cidr": "10.10.1.0/24"}},
+    "workloads": {
+        "web-1": {"address": "10.10.1.11", "groups": ["web"], "floating_ip": FLOATING_IPS["h1"]},
+        "web-2": {"address": "10.10.1.12", "groups": ["web"], "floating_ip": FLOATING_IPS["h2"]},
+        "web-3": {"address": "10.10.1.13", "groups": ["web"]},
+        "job-1": {"groups": ["jobs"]},
+        "vpn": {"routes": ["172.16.0.0/16"]},
+    },
+    "load_balancers": {
+        "pool": {"subnet": "front", "port": 80, "to": {"workloads": ["web-1", "web-2"]}, "health_check": False}
+    },
+    "security_groups": {
+        "web": [{"direction": "ingress"}, {"direction": "egress"}],
+        "jobs": [
+            {"direction": "egress"},
+            {"direction": "egress", "action": "reject", "to": "10.0.0.0/8", "except": {"workload": "web-2"}},
+        ],
+    },
+    "peers": {"crm": {"cidr": "10.20.0.0/16"}},
+}
+CRM = {
+    "name": "crm",
+    "uplink": UPLINK,
+    "subnets": {"services": {"cidr": "10.20.1.0/24"}},
+    "workloads": {"api-1": {"groups": ["api"]}, "open-1": {}},
+    "load_balancers": {"api": {"address": "203.0.113.30", "port": 443, "to": {"group": "api"}, "health_check": False}},
+    "security_groups": {
+        "api": [{"direction": "ingress", "protocol": "tcp", "ports": [443], "from": {"group": "shop/web"}}]
+    },
+    "peers": {"shop": {"cidr": "10.10.0.0/16"}},
+}
+# The command that succeeds on some central host while the site still has a thing.
+PROOFS = {
+    "database": "ovn-nbctl --no-leader-only -t 5 set NB_Global . external_ids:probe=$RANDOM",
+    "ovn-northd": "ovn-nbctl --no-leader-only -t 5 --wait=sb sync",
+    "ca": "test -s /etc/ovn/pki/ca-key.pem",
+    "backup": "ls /var/backups/ovn/OVN_Northbound-*.gz",
+}
+
+
+@pytest.fixture(name="site")
+def _site():
+    return LabSite("lost_hosts")
+
+
+def prepare_uplink(site, host):
+    """The userspace datapath needs checksums, and podman has set an address of its own."""
+    site.shell(host, "ip address flush dev ext0; python3 /opt/lab/checksums.py ext0")
+
+
+def attach(site, host, ports=None):
+    for port in ports or [f"web-{host[-1]}"]:
+        site.module(host, "vif", port=port)
+
+
+def has_traffic(site, address="10.10.1.12"):
+    return site.works("h1", f"ip netns exec web-1 ping -c 1 -W 1 {address}")
+
+
+def explain(site, sender, receiver, port):
+    return site.playbook(f"explain -e 'ovn_explain_from={sender} ovn_explain_to={receiver} ovn_explain_port={port}'")
+
+
+def broken_without(site, lost):
+    broken = {thing for thing, proof in PROOFS.items() if not any(site.works(host, proof) for host in CENTRAL)}
+    addresses = [address for host, address in FLOATING_IPS.items() if host != lost]
+    if not all(site.works("r1", f"ping -c 1 -W 2 {address}") for address in addresses):
+        broken.add("gateway")
+    return broken
+
+
+def power_off_each(site, hosts, attached):
+    """Compare the effect with the prediction of `health`, and return the latter."""
+    risks = site.health()["risks"]
+    predicted = {host: {risk["loses"] for risk in risks if risk["host"] == host} for host in hosts}
+    for host in hosts:
+        power_cycle(site, host, predicted[host], has_workload=host in attached)
+    return predicted
+
+
+def power_cycle(site, host, predicted, has_workload):
+    site.power_off(host)
+    if has_workload:
+        has_noticed = "ovs-vsctl --bare --columns=name find Interface bfd_status:state=down | grep ."
+        eventually(lambda: site.works("h2" if host == "h1" else "h1", has_noticed))
+    eventually(lambda: broken_without(site, host), predicted, times=3)
+
+    site.power_on(host)
+    if host in FLOATING_IPS:
+        prepare_uplink(site, host)
+    if has_workload:
+        attach(site, host)
+    if host in CENTRAL:
+        eventually(lambda: site.works(host, PROOFS["ovn-northd"]))
+    eventually(lambda: broken_without(site, None), set(), times=3)
+
+
+def test_new_site(site):
+    for host in ("h1", "h2", "r1"):
+        assert not re.search("default| via ", site.shell(host, "ip route; ip -6 route"))
+        prepare_uplink(site, host)
+    site.shell("r1", "ip address replace 203.0.113.254/24 dev ext0")
+    site.reset_inventory()
+    site.set_group("ovn_central", "c1")
+    site.set_group("ovn_chassis", "h1", "h2")
+    site.playbook("deploy")
+
+    site.set_group("ovn_chassis", *CHASSIS)
+    answer = site.playbook("health", status=2)
+    assert "deploy --limit h3" in answer
+    site.follow(answer)
+
+
+def test_no_workload_is_attached(site):
+    site.module("c1", "network", **SHOP, wait="hv")
+    answer = site.playbook("health")
+    assert "no workload is attached" in answer
+    assert answer.count("iface-id=") == 1
+    assert "MTU above" not in answer
+
+
+def test_site_without_redundancy(site):
+    """The third chassis has no workload, so the gateways have no BFD session with it."""
+    attach(site, "h1")
+    attach(site, "h2")
+    assert "or that runs one of its workloads" in site.playbook("health")
+    predicted = power_off_each(site, ["c1", *CHASSIS], attached=["h1", "h2"])
+    assert predicted == {"c1": set(PROOFS), "h1": {"gateway"}, "h2": {"gateway"}, "h3": set()}
+
+
+def test_first_central_host_is_lost_with_the_only_ca(site):
+    site.set_group("ovn_central", *CENTRAL)
+    site.playbook("add_member -e ovn_host=c2,c3")
+    assert not site.works("c2", PROOFS["ca"])
+    site.reinstall("c1")
+    assert "No responding host has the CA" in site.playbook("health", status=2)
+
+    answer = site.playbook("replace_member -e ovn_host=c1", status=2)
+    assert "Nothing was changed." in answer
+    site.follow(answer)
+    site.playbook("replace_member -e ovn_host=c1")
+    assert has_traffic(site)
+    site.wait_until_healthy()
+
+
+def test_redundant_site(site):
+    attach(site, "h3")
+    site.set_variables(ovn_pki_ca_copies=True)
+    site.playbook("deploy")
+    site.playbook("backup -e ovn_backup_copy=ovn_central")
+    assert "Nothing was changed." in site.playbook("deploy")
+    assert not any(site.works(host, PROOFS["ca"]) for host in CHASSIS)
+
+    assert "can lose any one host" in site.playbook("health")
+    assert not any(power_off_each(site, CENTRAL + CHASSIS, attached=CHASSIS).values())
+
+
+def test_first_central_host_is_lost_with_copies(site):
+    ca = site.shell("c1", "cat /etc/ovn/pki/ca.pem")
+    site.power_off("c1")
+    site.shell("h3", "rm /etc/ovn/tls/cert.pem")
+    site.playbook("deploy --limit h3")
+
+    site.reinstall("c1")
+    assert "Remove dead servers" in site.changing_tasks("replace_member -e ovn_host=c1", stop_after=1)
+    answer = site.playbook("health", status=2)
+    assert "quorum" not in answer
+    site.follow(answer)
+    assert site.shell("c1", "cat /etc/ovn/pki/ca.pem") == ca
+    site.wait_until_healthy()
+
+
+def test_tunnel_address_returns_to_the_card(site):
+    address = f"{site.net}.1.22/24"
+    site.shell("h2", f"ip address add {address} dev phy0; ip address del {address} dev br-phy")
+    eventually(lambda: has_traffic(site), False)
+    assert re.search("Cause .*h2: The tunnel address is on phy0", explain(site, "web-1", "web-2", 80))
+    site.playbook("deploy --limit h2")
+    eventually(lambda: has_traffic(site))
+
+
+def test_outside_machine_has_a_floating_ip(site):
+    site.shell(
+        "r1",
+        "ip netns add other; ip link add link ext0 name other netns other type macvlan; "
+        f"ip -n other link set other up; ip -n other address add {FLOATING_IPS['h1']}/24 dev other",
+    )
+    answer = site.playbook("health", status=2)
+    site.shell("r1", "ip netns delete other")
+    assert f"also answers for {FLOATING_IPS['h1']}" in answer
+
+
+def test_causes_between_networks(site):
+    site.module("c1", "network", **CRM, wait="hv")
+    attach(site, "h1", ["job-1", "api-1"])
+    attach(site, "h2", ["vpn", "open-1"])
+    assert re.search("Cause .*no transit to its routes", explain(site, "open-1", "172.16.0.5", 80))
+    assert "is the address of web-1 after NAT" in explain(site, "web-1", "203.0.113.30", 443)
+    assert "add {workload: web-1} to except" in explain(site, "job-1", "shop/pool", 80)
+
+
+def test_route_sends_the_reply_to_the_uplink(site):
+    ping = "ip netns exec open-1 ping -c 1 -W 1 10.10.1.11"
+    route = "--policy=src-ip lr-route-add shop 10.10.1.0/24 203.0.113.254"
+    site.shell("c2", f"ovn-nbctl --no-leader-only --wait=hv --may-exist {route}")
+    eventually(lambda: site.works("h2", ping), False)
+    answer = explain(site, "open-1", "web-1", 80)
+    assert re.search("Cause .*route.* sends the reply to the uplink", answer)
+    site.follow(answer)
+    eventually(lambda: site.works("h2", ping))
+
+
+def test_capture_on_a_lost_chassis(site):
+    site.power_off("h3")
+    assert "h3 has the port, but does not respond" in site.playbook("capture -e ovn_capture_port=web-3", status=4)
+    assert "ovn_remove_chassis_age" in site.playbook("remove_chassis -e ovn_host=h3", status=2)
+    site.power_on("h3")
+    attach(site, "h3")
+
+
+def test_rename_a_chassis(site):
+    host = {"ansible_host": f"{site.prefix}-h3", "ovn_address": f"{site.net}.0.23"}
+    site.set_group("ovn_chassis", "h1", "h2", hv3=host)
+    assert "set ovn_system_id: h3" in site.playbook("deploy --limit hv3", status=2)
+
+    site.set_group("ovn_chassis", "h1", "h2", hv3={**host, "ovn_system_id": "h3"})
+    site.shell("h3", "hostname hv3")
+    site.playbook("deploy")
+    assert has_traffic(site, "10.10.1.13")
+    site.wait_until_healthy()
+
+    site.playbook("remove_chassis -e ovn_host=hv3 -e ovn_remove_chassis_ports=true")
+    site.set_group("ovn_chassis", "h1", "h2", hv3=host)
+    site.playbook("deploy")
+    attach(site, "hv3", ["web-3"])
+    eventually(lambda: has_traffic(site, "10.10.1.13"))
+
+
+def test_rename_a_central_host_and_readdress_a_chassis(site):
+    site.set_group(
+        "ovn_central", "c1", "c2", db3={"ansible_host": f"{site.prefix}-c3", "ovn_address": f"{site.net}.0.13"}
+    )
+    address = f"{site.net}.0.123"
+    site.shell("h3", f"ip address flush dev mgmt0; ip address add {address}/24 dev mgmt0")
+    site.set_group("ovn_chassis", "h1", "h2", hv3={"ansible_host": f"{site.prefix}-h3", "ovn_address": address})
+    site.playbook("deploy")
+    assert has_traffic(site, "10.10.1.13")
+    site.wait_until_healthy()

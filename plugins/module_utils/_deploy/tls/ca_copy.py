@@ -1,0 +1,106 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Describe the CA of a host, and transfer it to another host, encrypted for that host's certificate."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import tempfile
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from ..._base.errors import InvalidValue, OvsdbError
+from ..._base.program.run import Run
+from ..._base.untrusted_files import read_text, write_file
+from .files import PEM, fingerprint
+
+# The suffix marks the next CA during a rotation.
+_KEY_OF_CERTIFICATE = {"ca.pem": "ca-key.pem", "ca.pem.new": "ca-key.pem.new"}
+_FILES = ("ca-key.pem.new", "ca.pem.new", "ca-without-chassis.pem", "ca-key.pem", "ca.pem")
+
+
+class StoredCa(NamedTuple):
+    """The CA directory of a host. A fingerprint is empty unless the certificate and its key exist.
+
+    :param digest: equal on hosts with equal files.
+    """
+
+    current: str
+    next: str
+    digest: str
+
+
+def describe_ca(run: Run, directory: str) -> StoredCa:
+    """Read a CA directory, which need not exist."""
+    files = _read_files(directory)
+    current, following = (
+        _usable_fingerprint(run, files.get(certificate, ""), files.get(key, ""))
+        for certificate, key in _KEY_OF_CERTIFICATE.items()
+    )
+    return StoredCa(current, following, hashlib.sha256(json.dumps(files).encode()).hexdigest())
+
+
+def export_ca(run: Run, directory: str, recipient: str) -> str:
+    """Return the CA's files, which only the owner of the `recipient` certificate can decrypt."""
+    with tempfile.NamedTemporaryFile("w", encoding="ascii") as certificate:
+        certificate.write(recipient)
+        certificate.flush()
+        options = ["-encrypt", "-aes256", "-outform", "PEM", certificate.name]
+        return _cms(run, options, json.dumps(_read_files(directory)))
+
+
+def import_ca(run: Run, directory: str, encrypted: str, private_key: str, certificate: str) -> None:
+    """Make a directory match the result of `export_ca`. The files of a different CA stay, with the suffix `.old`."""
+    files = json.loads(
+        _cms(run, ["-decrypt", "-inform", "PEM", "-inkey", private_key, "-recip", certificate], encrypted)
+    )
+    if not _usable_fingerprint(run, files.get("ca.pem", ""), files.get("ca-key.pem", "")):
+        raise InvalidValue("does not contain a CA with its key", option="content")
+
+    os.makedirs(directory, mode=0o700, exist_ok=True)
+    existing = _read_files(directory)
+    for name in ("ca-key.pem", "ca.pem"):
+        if existing.get(name, files[name]) != files[name]:
+            _write(Path(directory, f"{name}.old"), existing[name])
+    for name in _FILES:
+        if name in files:
+            _write(Path(directory, name), files[name])
+        else:
+            Path(directory, name).unlink(missing_ok=True)
+
+
+def _read_files(directory: str) -> Mapping[str, str]:
+    files = {}
+    for name in _FILES:
+        with suppress(FileNotFoundError):
+            files[name] = read_text(os.path.join(directory, name))
+    return files
+
+
+def _write(path: Path, content: str) -> None:
+    previous = os.umask(0o177 if path.name.startswith("ca-key") else 0o133)
+    try:
+        write_file(str(path), content.encode())
+    finally:
+        os.umask(previous)
+
+
+def _usable_fingerprint(run: Run, certificate: str, key: str) -> str:
+    pem = PEM.search(certificate)
+    if not pem or not key:
+        return ""
+    code, certified, _error = run(["openssl", "x509", "-noout", "-pubkey"], data=certificate)
+    _code, public_key, _error = run(["openssl", "pkey", "-pubout", "-passin", "pass:"], data=key)
+    return fingerprint(pem[0]) if code == 0 and certified == public_key else ""
+
+
+def _cms(run: Run, options: list[str], data: str) -> str:
+    code, output, error = run(["openssl", "cms", "-binary", *options], data=data)
+    if code != 0:
+        raise OvsdbError(f"openssl cms {options[0]} failed: {error.strip()}")
+    return output

@@ -1,0 +1,37 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Choose the copy of the CA that signs certificates. Pure."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+
+def ca_copies(results: Sequence[Mapping[str, Any]], configured: str) -> dict[str, Any]:
+    """Return the `source` host, and the certificate of each host whose copy is `outdated` or missing.
+
+    A host that was down during a rotation has an old CA, so the CA that most hosts trust wins.
+
+    :param results: a loop of the `tls_ca_copy` module over hosts, the preferred one first.
+    :param configured: the source if no reachable host has a CA.
+    """
+    by_host = {result["item"]: result for result in results if "ca" in result}
+    votes: Counter[str] = Counter()
+    for result in by_host.values():
+        votes.update(set(result["trusted"]))
+    holders = {host: result["ca"] for host, result in by_host.items() if result["ca"]["current"]}
+    staged = {ca["next"] for ca in holders.values()}
+
+    def rank(host: str) -> tuple[int, bool, bool]:
+        ca = holders[host]
+        has_finished_rotation = ca["current"] in staged
+        return votes[ca["current"]], has_finished_rotation, bool(ca["next"])
+
+    source = max(holders, key=rank, default=None)
+    if source is None or (source != configured and votes[holders[source]["current"]] < max(votes.values(), default=0)):
+        return {"source": configured, "outdated": {}}
+    outdated = {host: result["certificate"] for host, result in by_host.items() if result["ca"] != holders[source]}
+    return {"source": source, "outdated": outdated}

@@ -1,0 +1,87 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Predict what the loss of any one host would break."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import quorum
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.failover import fatal_losses
+
+from .report import HealthReport, Severity
+from .risks import Loss, Risk
+from .site import CheckedSite
+
+
+def check_redundancy(report: HealthReport, site: CheckedSite) -> None:
+    """Report the single points of failure. Hosts that do not respond count as lost already."""
+    if site.excluded_hosts:
+        return
+    risks = [
+        *_database_risks(site),
+        *_daemon_risks(site),
+        *_gateway_risks(site),
+        *_ca_risks(site),
+        *_backup_risks(site),
+    ]
+    if len(site.inventory.hosts) == 1:
+        report.state.append(
+            f"{site.inventory.hosts[0]} is the only host, so keep backups and a copy of the CA elsewhere"
+        )
+    elif risks:
+        report.risks += risks
+    elif site.registry.value and not report.groups(Severity.PROBLEM) and not report.unknown:
+        report.state.append("the site can lose any one host, apart from the workloads on it")
+
+
+def _if_only(hosts: Collection[str], loss: Loss, subject: str = "") -> Iterator[Risk]:
+    if len(hosts) == 1:
+        yield Risk(next(iter(hosts)), loss, subject)
+
+
+def _database_risks(site: CheckedSite) -> Iterator[Risk]:
+    for database in site.databases:
+        needed = quorum(database.size) if database.is_clustered else 1
+        if database.serves and len(database.connected) == needed:
+            yield from (Risk(host, Loss.DATABASE, database.name) for host in database.connected)
+
+
+def _daemon_risks(site: CheckedSite) -> Iterator[Risk]:
+    ready = []
+    for host in site.hosts.ok.keys() & site.inventory.central:
+        northd = site.hosts.ok[host].daemons["ovn-northd"]
+        if northd.status in ("active", "standby") and not northd.disconnected:
+            ready.append(host)
+    yield from _if_only(ready, Loss.NORTHD)
+    yield from _if_only(site.relays.ok, Loss.RELAY)
+
+
+def _gateway_risks(site: CheckedSite) -> Iterator[Risk]:
+    if site.registry.value is None:
+        return
+    hosts = site.inventory.host_of_chassis
+    sessions: dict[str, dict[str, set[str]]] = {}  # by port and chassis
+    for chassis in site.registry.value.own_chassis:
+        state = site.chassis.ok.get(hosts.get(chassis.name, ""))
+        if state is None:
+            continue
+        for role in chassis.gateways:
+            sessions.setdefault(role.port, {})[chassis.name] = set(state.bfd_peers) - set(state.bfd_down)
+
+    for port, of_port in sessions.items():
+        for name in fatal_losses(of_port):
+            yield Risk(hosts[name], Loss.GATEWAY, site.gateway_titles.get(port, port))
+
+
+def _ca_risks(site: CheckedSite) -> Iterator[Risk]:
+    yield from _if_only(site.ca_holders, Loss.CA)
+
+
+def _backup_risks(site: CheckedSite) -> Iterator[Risk]:
+    for database in site.databases:
+        holders = [
+            host for host, paths in site.backups.ok.items() if any(f"/{database.name}-" in path for path in paths)
+        ]
+        yield from _if_only(holders, Loss.BACKUP)

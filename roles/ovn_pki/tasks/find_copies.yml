@@ -1,0 +1,12 @@
+---
+- name: Find the copies of the CA
+  northbound.ovn.tls_ca_copy:
+    directory: "{{ ovn_pki_ca_directory }}"
+    certificate: "{{ hostvars[item].ovn_tls_certificate | default(ovn_pki_certificate) }}"
+    ca_cert: "{{ hostvars[item].ovn_tls_ca_cert | default(ovn_pki_ca_cert) }}"
+  loop: "{{ ([ovn_pki_ca_host] + groups['ovn_central']) | unique | reject('in', groups['ovn_unreachable'] | default([])) }}"
+  delegate_to: "{{ item }}"
+  run_once: true
+  register: __ovn_pki_stored
+  ignore_unreachable: true
+  ignore_errors: true # with run_once, ignore_unreachable alone ends the play
