@@ -22,6 +22,7 @@
 
 - name: Apply the documents
   hosts: "{{ __ovn_chosen_host }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]

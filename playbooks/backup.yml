@@ -13,6 +13,7 @@
 
 - name: Back up the databases
   hosts: "{{ ovn_host | default(__ovn_servers, true) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/backups.yml, vars/operation.yml]
@@ -56,7 +57,8 @@
 
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.backup_answer(__ovn_results, __ovn_copies + ([__ovn_fetch_directory] if ovn_backup_fetch is defined else [])) }}"
+        lines: >-
+          {{ __ovn_run | northbound.ovn.plan('backup_answer', __ovn_results, __ovn_copies + ([__ovn_fetch_directory] if ovn_backup_fetch is defined else [])) }}
       run_once: true
       vars:
         __ovn_results: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='__ovn_backup', default={}) | list }}"

@@ -10,8 +10,12 @@
   vars:
     __ovn_run_on: [ovn_central]
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+
 - name: Capture the packets of a port
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   ignore_unreachable: true
@@ -74,7 +78,7 @@
               containers: "{{ __ovn_capture_by_host }}"
               central: "{{ inventory_hostname }}"
               point: "{{ __ovn_capture_point }}"
-              hosts: "{{ dict(__ovn_capture_chassis | northbound.ovn.chassis_names(hostvars) | zip(__ovn_capture_chassis)) }}"
+              hosts: "{{ dict(__ovn_capture_chassis | northbound.ovn.plan('chassis_names', hostvars) | zip(__ovn_capture_chassis)) }}"
           register: __ovn_capture_host
           vars:
             __ovn_capture_chassis: "{{ groups['ovn_chassis'] | default([]) }}"
@@ -114,12 +118,13 @@
       ansible.builtin.set_fact:
         __ovn_capture_unreachable: "{{ [__ovn_capture_host.host] if __ovn_capture_ping is unreachable else [] }}"
         __ovn_capture_answer: >-
-          {{ __ovn_evidence | northbound.ovn.capture_answer(__ovn_capture_host.host, __ovn_capture_ping, __ovn_captured, __ovn_kept, hostvars,
+          {{ __ovn_evidence | northbound.ovn.plan('capture_answer', __ovn_capture_host.host, __ovn_capture_ping, __ovn_captured, __ovn_kept, hostvars,
                                                             silent=ansible_play_hosts_all | reject('in', __ovn_reachable) | list) }}
 
 - name: Report the result
   hosts: >-
     {{ __ovn_first_reachable + __ovn_first_reachable | map('extract', hostvars | default({}), '__ovn_capture_unreachable') | select('defined') | flatten }}
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/chassis.yml]
   tasks:

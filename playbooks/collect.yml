@@ -14,6 +14,7 @@
 
 - name: Prepare the archive
   hosts: &all ovn_central:ovn_chassis{{ __ovn_others }}
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: false
   gather_facts: false
@@ -43,6 +44,7 @@
 
 - name: Fetch the logs and the state of the hosts
   hosts: *all
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -62,6 +64,7 @@
 
 - name: Write the archive
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -114,4 +117,4 @@
     - name: End with the answer
       ansible.builtin.import_tasks: tasks/answer.yml
       vars:
-        __ovn_answer: "{{ __ovn_evidence | northbound.ovn.collect_answer(__ovn_collected, __ovn_kept, hostvars) }}"
+        __ovn_answer: "{{ __ovn_evidence | northbound.ovn.plan('collect_answer', __ovn_collected, __ovn_kept, hostvars) }}"

@@ -7,10 +7,12 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/inventory.yml
   vars:
+    __ovn_reads_role_defaults: true
     __ovn_run_on: ["ovn_central[0]"]
 
 - name: Check the hosts
   hosts: ovn_central:ovn_chassis{{ __ovn_others }}
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: true
@@ -34,6 +36,7 @@
 
 - name: Remove the databases from Pacemaker, and keep their files
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -55,6 +58,7 @@
 
 - name: Plan the conversion
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -80,6 +84,7 @@
 
 - name: Issue certificates
   hosts: ovn_central:ovn_chassis{{ __ovn_others }}
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml, vars/together.yml]
   become: true
   gather_facts: false
@@ -100,6 +105,7 @@
 
 - name: Install keys on the members
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -123,6 +129,7 @@
 
 - name: Convert the members, one host at a time
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   serial: 1
   become: true
   gather_facts: false
@@ -153,12 +160,13 @@
 
 - name: Report the result
   hosts: ovn_central:ovn_chassis{{ __ovn_others }}
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/hosts.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
         lines: >-
-          {{ __ovn_run | northbound.ovn.conversion_answer(
+          {{ __ovn_run | northbound.ovn.plan('conversion_answer',
                __ovn_plan.moves | default({}), ovn_databases_mode | default('raft'), ovn_tls | default(true) | bool) }}
       run_once: true

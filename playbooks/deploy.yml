@@ -11,11 +11,13 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/inventory.yml
   vars:
+    __ovn_reads_role_defaults: true
     __ovn_run_on: ["{{ ovn_deploy_central | default('ovn_central') }}:{{ ovn_deploy_chassis | default('ovn_chassis') }}{{ __ovn_others }}"]
     __ovn_patterns: {ovn_deploy_central: all, ovn_deploy_chassis: all}
 
 - name: Gather the addresses of all hosts
   hosts: "{{ ovn_deploy_central | default('ovn_central') }}:{{ ovn_deploy_chassis | default('ovn_chassis') }}{{ __ovn_others }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -29,6 +31,7 @@
 # If all central hosts have their settings, their roles do not run.
 - name: Compare the central hosts with their settings
   hosts: "{{ ovn_deploy_central | default('ovn_central') }}{{ __ovn_not_unreachable }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml, vars/central.yml]
   become: true
   gather_facts: false
@@ -63,6 +66,7 @@
 
 - name: Check the settings of the central hosts
   hosts: "{{ __ovn_central_differing }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -79,6 +83,7 @@
 # A chassis that has all its settings takes part in no other play.
 - name: Compare the chassis with their settings
   hosts: "{{ ovn_deploy_chassis | default('ovn_chassis') }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -113,6 +118,7 @@
 
 - name: Check the hardware VTEP settings
   hosts: "{{ groups['ovn_vtep'] | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   tasks:
@@ -126,6 +132,7 @@
 
 - name: Check the settings of relays and of the Kubernetes network
   hosts: "{{ groups['ovn_sb_relay'] | default([]) + __ovn_kubernetes_hosts }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -148,6 +155,7 @@
 
 - name: Check the certificate settings
   hosts: &uncertified "{{ __ovn_central_differing + __ovn_always + __ovn_chassis_differing.certificate | default([]) }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -165,6 +173,7 @@
 # If this run is interrupted, the next one skips none of these hosts.
 - name: Begin to change the hosts that differ
   hosts: "{{ [] if ansible_check_mode else __ovn_central_differing + __ovn_chassis_differing.chassis | default([]) }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -185,6 +194,7 @@
 - name: Block chassis at the databases of hosts outside this run
   hosts: >-
     {{ ovn_deploy_central | default('ovn_central') ~ ':' ~ ovn_deploy_chassis | default('ovn_chassis') ~ __ovn_others if ansible_limit is defined else [] }}
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   vars:
     __ovn_firewall_others: >-
@@ -200,6 +210,7 @@
 
 - name: Open the firewalls, or show closed ports
   hosts: "{{ __ovn_central_differing + __ovn_always + __ovn_central_result.firewall | default([]) + __ovn_chassis_differing.firewall | default([]) }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -218,6 +229,7 @@
 
 - name: Issue certificates
   hosts: *uncertified
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   vars: {__ovn_pki_checked: true}
   become: true
@@ -233,6 +245,7 @@
 
 - name: Deploy databases and ovn-northd
   hosts: "{{ __ovn_central_differing }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml, vars/together.yml]
   become: true
   gather_facts: false
@@ -267,6 +280,7 @@
 # The roles that few sites use are included, so that the others do not load them.
 - name: Deploy the Southbound relays
   hosts: "{{ groups['ovn_sb_relay'] | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -287,6 +301,7 @@
 
 - name: Deploy the chassis
   hosts: "{{ __ovn_chassis_differing.chassis | default([]) }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -312,6 +327,7 @@
 
 - name: Announce addresses by BGP
   hosts: "{{ __ovn_speakers }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -326,6 +342,7 @@
 
 - name: Connect the hardware VTEPs
   hosts: "{{ groups['ovn_vtep'] | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   tasks:
@@ -339,6 +356,7 @@
 
 - name: Connect other programs to the databases
   hosts: "{{ groups['ovn_clients'] | default([]) }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/databases.yml]
   become: true
   gather_facts: false
@@ -370,6 +388,7 @@
 
 - name: Encrypt the tunnels
   hosts: "{{ ovn_deploy_central | default('ovn_central') if __ovn_sets_ipsec else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/hosts.yml, vars/databases.yml]
@@ -405,6 +424,7 @@
   hosts: >-
     {{ __ovn_central_result.backup | default([])
        if (not ansible_check_mode if __ovn_central_differing else __ovn_chassis_differing.chassis | default([])) else [] }}
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml, vars/backups.yml]
   become: true
   gather_facts: false
@@ -423,6 +443,7 @@
 # After all other changes, because it fails if the API server is down.
 - name: Connect the Kubernetes cluster
   hosts: "{{ __ovn_kubernetes_hosts }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -438,6 +459,7 @@
 # A new gateway protects no router that was created before it.
 - name: Find the routers that lack a standby gateway
   hosts: "{{ [] if ansible_check_mode or __ovn_central_result.first | default(false) else __ovn_chassis_differing.chassis | default([]) }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
@@ -453,19 +475,27 @@
 
 - name: Report the deployment
   hosts: "{{ ovn_deploy_central | default('ovn_central') }}:{{ ovn_deploy_chassis | default('ovn_chassis') }}{{ __ovn_others }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   gather_facts: false
   tags: always
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ hostvars | northbound.ovn.deploy_answer(__ovn_this_run) }}"
+        lines: "{{ __ovn_this_run | northbound.ovn.plan('deploy_answer') }}"
       run_once: true
       when: not __ovn_part_of_operation | default(false)
       vars:
+        __ovn_failed: "{{ ansible_play_hosts_all | reject('in', ansible_play_hosts) | list }}"
         __ovn_this_run:
           hosts: "{{ ansible_play_hosts_all }}"
-          completed: "{{ ansible_play_hosts }}"
+          failures: "{{ dict(__ovn_failed | zip(__ovn_failed | map('extract', hostvars) | map(attribute='ansible_failed_result', default={}))) }}"
+          central: "{{ __ovn_central_result }}"
+          chassis: "{{ __ovn_chassis_differing }}"
+          gateways: >-
+            {{ __ovn_chassis_differing.chassis | default([]) | map('extract', hostvars, '__ovn_deploy_gateways') | select('defined') | first | default({}) }}
+          without_ipsec: "{{ __ovn_ipsec_unprepared | default([]) }}"
+          has_copied_ca: "{{ groups['ovn_central'] | map('extract', hostvars) | map(attribute='__ovn_pki_copied.changed', default=false) is any }}"
           is_check: "{{ ansible_check_mode }}"
-          has_all_steps: "{{ 'all' in ansible_run_tags }}"
+          has_all_steps: "{{ 'all' in ansible_run_tags or __ovn_central_plans | length > 0 }}"
           has_optional_roles: "{{ (__ovn_always + __ovn_speakers + __ovn_kubernetes_hosts) | length > 0 or __ovn_sets_ipsec }}"

@@ -9,8 +9,12 @@
     __ovn_run_on: [ovn_central]
     __ovn_host_required: true
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+
 - name: Select a central host
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -28,7 +32,8 @@
 
 # OVN also moves a gateway to a chassis whose uplink is dead.
 - name: Test the uplinks
-  hosts: "{{ __ovn_chassis | northbound.ovn.takeover_hosts(hostvars, groups) if __ovn_first_reachable else [] }}"
+  hosts: "{{ __ovn_chassis | northbound.ovn.plan('takeover_hosts', hostvars, groups) if __ovn_first_reachable else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/chassis.yml]
@@ -41,6 +46,7 @@
 
 - name: Drain chassis
   hosts: "{{ __ovn_first_reachable }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -51,7 +57,7 @@
   tasks:
     - name: Compare the uplinks
       ansible.builtin.set_fact:
-        __ovn_takeover: "{{ __ovn_chassis | northbound.ovn.takeover_answer(hostvars, groups, ovn_host) }}"
+        __ovn_takeover: "{{ __ovn_chassis | northbound.ovn.plan('takeover_answer', hostvars, groups, ovn_host) }}"
 
     - name: Refuse to cut routers off
       ansible.builtin.include_tasks: tasks/answer.yml
@@ -78,6 +84,7 @@
 # ovn-controller would announce the MAC addresses of moved gateways until its next complete computation.
 - name: Withdraw the addresses of the gateways from the fabric
   hosts: "{{ ovn_host | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   ignore_unreachable: true
@@ -90,10 +97,11 @@
 
 - name: Report the result
   hosts: "{{ __ovn_first_reachable }}"
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/chassis.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.drain_answer(ovn_host, __ovn_drained, __ovn_left.results) + __ovn_takeover.lines }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('drain_answer', ovn_host, __ovn_drained, __ovn_left.results) + __ovn_takeover.lines }}"
       run_once: true

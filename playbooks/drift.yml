@@ -9,6 +9,7 @@
 
 - name: Detect drift
   hosts: "{{ __ovn_chosen_host }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]

@@ -9,10 +9,15 @@
   ansible.builtin.import_playbook: plays/inventory.yml
   vars:
     __ovn_run_on: [ovn_central]
-    __ovn_without_site: "{{ ovn_archive | default('', true) | string | length > 0 }}"
+    __ovn_without_site: &from_archive "{{ ovn_archive | default('', true) | string | length > 0 }}"
+
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+  vars: {__ovn_without_site: *from_archive}
 
 - name: Find the path between the hosts
   hosts: "{{ __ovn_readers }}"
+  strategy: ansible.builtin.linear
   serial: 1 # until one has read the databases
   become: "{{ not __ovn_explain_archive }}"
   gather_facts: false
@@ -62,6 +67,7 @@
 
 - name: Test the chassis on the path
   hosts: "{{ __ovn_test.hosts }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   ignore_unreachable: true

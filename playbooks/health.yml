@@ -19,17 +19,19 @@
 
 - name: Report the health of the deployment
   hosts: "{{ __ovn_any_host if __ovn_without_site else 'ovn_central:ovn_chassis' ~ __ovn_others }}"
+  strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: false
   gather_facts: false
   vars:
     __ovn_without_site: *from_archive
     __ovn_any_host: "{{ 'all' if ansible_limit is defined else 'localhost' }}" # --limit would skip a play on localhost
-    __ovn_answer: "{{ ovn_archive | northbound.ovn.archived_health_answer if __ovn_without_site else __ovn_health | northbound.ovn.health_answer }}"
+    __ovn_answer: >-
+      {{ ovn_archive | northbound.ovn.plan('archived_health_answer') if __ovn_without_site else __ovn_health | northbound.ovn.plan('health_answer') }}
   tasks:
     - name: Write the report
       ansible.builtin.copy:
-        dest: "{{ ovn_health_file }}"
+        dest: "{{ ovn_health_file | expanduser | realpath }}"
         content: "{{ __ovn_answer.artifacts.ovn_health | to_nice_json }}\n"
         mode: "0600"
       diff: false
@@ -37,6 +39,7 @@
       run_once: true
       when: ovn_health_file is defined and 'ovn_health' in __ovn_answer.artifacts
       vars:
+        ansible_become: false
         ansible_connection: local
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
 

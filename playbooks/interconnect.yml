@@ -12,6 +12,7 @@
 
 - name: Check the settings
   hosts: "ovn_central{{ ':ovn_interconnect' if 'ovn_interconnect' in groups }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -31,6 +32,7 @@
 
 - name: Deploy the interconnection databases
   hosts: "{{ groups['ovn_interconnect'] | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -60,6 +62,7 @@
 
 - name: Select the gateways to other sites
   hosts: ovn_chassis
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   tasks:
@@ -70,6 +73,7 @@
 
 - name: Connect the site
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -89,10 +93,11 @@
 
 - name: Report the result
   hosts: "ovn_central:ovn_chassis{{ ':ovn_interconnect' if 'ovn_interconnect' in groups }}"
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.interconnect_answer(groups['ovn_central'], ovn_interconnect_state | default('present')) }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('interconnect_answer', groups['ovn_central'], ovn_interconnect_state | default('present')) }}"
       run_once: true

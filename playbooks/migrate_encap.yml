@@ -12,8 +12,12 @@
   vars:
     __ovn_run_on: [ovn_chassis, "ovn_central[0]"]
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+
 - name: Plan the tunnels of each chassis
   hosts: ovn_chassis
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: true
   gather_subset: ["!all", network]
@@ -33,6 +37,7 @@
 
 - name: Check the deployment
   hosts: ovn_central[0]
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -78,6 +83,7 @@
 
 - name: Group the chassis into gateways and hypervisors
   hosts: ovn_chassis
+  strategy: ansible.builtin.linear
   gather_facts: false
   tasks:
     - name: Add the chassis to its group
@@ -109,12 +115,13 @@
 
 - name: Report the result
   hosts: ovn_central[0]:ovn_chassis
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.encap_answer(__ovn_encaps) }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('encap_answer', __ovn_encaps) }}"
       run_once: true
       vars:
         __ovn_encaps: *encaps

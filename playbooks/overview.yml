@@ -10,11 +10,15 @@
   vars:
     __ovn_run_on: [ovn_central]
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+
 - name: Select a central host
   ansible.builtin.import_playbook: plays/central_host.yml
 
 - name: Show the networks
   hosts: "{{ __ovn_chosen_host }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]
@@ -33,7 +37,7 @@
 
         - name: Write the pages on the controller
           ansible.builtin.copy:
-            dest: "{{ [lookup('ansible.builtin.env', 'PWD'), item.value | expanduser] | path_join }}"
+            dest: "{{ item.value | expanduser | realpath }}"
             content: "{{ __ovn_overview | northbound.ovn.overview(item.key) }}"
             mode: "0600"
           loop: "{{ __ovn_pages }}"
@@ -41,8 +45,8 @@
             label: "{{ item.value }}"
           diff: false
           delegate_to: localhost
-          become: false
           vars:
+            ansible_become: false
             ansible_connection: local
             ansible_python_interpreter: "{{ ansible_playbook_python }}"
       rescue:

@@ -9,8 +9,12 @@
   vars:
     __ovn_run_on: [ovn_central, ovn_chassis]
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+
 - name: Read the connections of the chassis
   hosts: ovn_chassis
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   ignore_unreachable: true
@@ -29,6 +33,7 @@
 
 - name: Write the record
   hosts: "{{ __ovn_chosen_host }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml]
@@ -36,7 +41,7 @@
     group/northbound.ovn.nb: "{{ __ovn_names_northbound }}"
   vars:
     __ovn_record_page: "{{ __ovn_record_file | splitext | first }}.md"
-    __ovn_record_file: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_record_connections_file | default('connections.json')] | path_join }}"
+    __ovn_record_file: "{{ ovn_record_connections_file | default('connections.json') | expanduser | realpath }}"
   tasks:
     - name: Update the record
       block:
@@ -58,9 +63,10 @@
         - name: Combine the connections with those of earlier runs
           ansible.builtin.set_fact:
             __ovn_record: >-
-              {{ hostvars | northbound.ovn.connections_record(chassis=groups['ovn_chassis'], network=__ovn_network, earlier=__ovn_earlier) }}
+              {{ dict(groups['ovn_chassis'] | zip(__ovn_results)) | northbound.ovn.plan('connections_record', network=__ovn_network, earlier=__ovn_earlier) }}
           no_log: true
           vars:
+            __ovn_results: "{{ groups['ovn_chassis'] | map('extract', hostvars) | map(attribute='__ovn_tracked', default={}) }}"
             __ovn_earlier: "{{ lookup('ansible.builtin.file', __ovn_record_file) | from_json if __ovn_record_file is exists else {} }}"
 
         - name: Write the record and its page on the controller
@@ -70,9 +76,9 @@
             mode: "0600"
           loop: [record, page]
           delegate_to: localhost
-          become: false
           no_log: true
           vars:
+            ansible_become: false
             ansible_connection: local
             ansible_python_interpreter: "{{ ansible_playbook_python }}"
       rescue:

@@ -7,12 +7,14 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/inventory.yml
   vars:
+    __ovn_reads_role_defaults: true
     __ovn_not_with_pacemaker: true
     __ovn_run_on: ["{{ __ovn_remaining }}"]
     __ovn_patterns: {ovn_host: ovn_central}
 
 - name: Plan the recovery
   hosts: "{{ __ovn_remaining }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/backups.yml]
@@ -40,6 +42,7 @@
 
 - name: Recreate the clusters
   hosts: "{{ __ovn_remaining }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -61,10 +64,11 @@
 
 - name: Report the result
   hosts: "{{ __ovn_staying + __ovn_southbound_clients }}"
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/backups.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.recovery_answer(__ovn_plan | default({}), __ovn_staying, __ovn_lost) }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('recovery_answer', __ovn_plan | default({}), __ovn_staying, __ovn_lost) }}"
       run_once: true

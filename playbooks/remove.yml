@@ -15,6 +15,7 @@
 
 - name: Find reachable hosts
   hosts: "ovn_central:ovn_chassis{{ __ovn_others }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/hosts.yml]
@@ -44,6 +45,7 @@
 
 - name: List the items to remove
   hosts: ovn_remove_there
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -84,7 +86,7 @@
 
     - name: Show the items to remove
       northbound.ovn.answer:
-        lines: "{{ __ovn_removal.hosts | northbound.ovn.removal_items }}"
+        lines: "{{ __ovn_removal.hosts | northbound.ovn.plan('removal_items') }}"
       run_once: true
 
     - name: Refuse an unconfirmed removal
@@ -101,6 +103,7 @@
 
 - name: Back up the databases
   hosts: "{{ groups['ovn_remove_there'] | default([]) | intersect(query('ansible.builtin.inventory_hostnames', __ovn_servers)) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -129,6 +132,7 @@
 
 - name: Remove the services, files and packages
   hosts: ovn_remove_there
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/backups.yml, vars/remove.yml, vars/operation.yml]
@@ -265,7 +269,8 @@
 
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.removal_answer(__ovn_removal, groups['ovn_remove_gone'] | default([]), __ovn_kept_backups, __ovn_aside) }}"
+        lines: >-
+          {{ __ovn_run | northbound.ovn.plan('removal_answer', __ovn_removal, groups['ovn_remove_gone'] | default([]), __ovn_kept_backups, __ovn_aside) }}
       run_once: true
       vars:
         __ovn_kept_backups: "{{ '' if ovn_remove_data | default(false) | bool else __ovn_backups }}"

@@ -9,8 +9,12 @@
     __ovn_run_on: "{{ ['ovn_central'] + (query('ansible.builtin.inventory_hostnames', ovn_host) if ovn_host is defined else []) }}"
     __ovn_host_required: true
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+
 - name: Find reachable hosts
   hosts: "{{ ovn_host | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   ignore_unreachable: true
@@ -30,11 +34,12 @@
 
 - name: Drain the chassis
   hosts: "{{ __ovn_chosen_host }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/databases.yml, vars/chassis.yml, vars/central_host.yml]
   vars:
-    __ovn_there: "{{ __ovn_hosts | select('in', groups['ovn_remove_there'] | default([])) | northbound.ovn.chassis_names(hostvars) }}"
+    __ovn_there: "{{ __ovn_hosts | select('in', groups['ovn_remove_there'] | default([])) | northbound.ovn.plan('chassis_names', hostvars) }}"
     __ovn_registered: "{{ __ovn_southbound_has.chassis | map(attribute='name') | select('in', __ovn_there) | list }}"
     __ovn_confirmed: "{{ ovn_remove_chassis_ports | default(false) | bool }}"
   module_defaults:
@@ -83,6 +88,7 @@
 
 - name: Remove the chassis
   hosts: "{{ ovn_host | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   tasks:
@@ -110,11 +116,13 @@
 
 - name: Report the result
   hosts: "{{ [__ovn_chosen_host] + groups['ovn_remove_there'] | default([]) }}"
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/chassis.yml, vars/central_host.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
         lines: >-
-          {{ __ovn_run | northbound.ovn.chassis_removal_answer(__ovn_hosts, groups, __ovn_southbound_has | default({}), ovn_tls | default(true) | bool) }}
+          {{ __ovn_run | northbound.ovn.plan('chassis_removal_answer', __ovn_hosts, groups, __ovn_southbound_has | default({}),
+             ovn_tls | default(true) | bool) }}
       run_once: true

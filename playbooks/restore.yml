@@ -9,12 +9,14 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/inventory.yml
   vars:
+    __ovn_reads_role_defaults: true
     __ovn_not_with_pacemaker: true
     __ovn_run_on: ["{{ __ovn_remaining }}"]
     __ovn_patterns: {ovn_host: ovn_central}
 
 - name: Plan the restore
   hosts: "{{ __ovn_remaining }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/backups.yml]
@@ -36,13 +38,16 @@
 
         - name: Find backups on the controller
           northbound.ovn.ovsdb_backup_info:
-            directory: "{{ ovn_restore_from | realpath }}"
+            directory: "{{ ovn_restore_from | expanduser | realpath }}"
             not_after: "{{ ovn_restore_time | default(omit, true) }}"
           register: __ovn_fetched
           when: ovn_restore_from is defined
           run_once: true
           delegate_to: localhost
-          become: false
+          vars:
+            ansible_become: false
+            ansible_connection: local
+            ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
         # In check mode the module returns the content and writes nothing.
         - name: Read the Northbound before the rollback
@@ -77,6 +82,7 @@
 
 - name: Restore the databases
   hosts: "{{ __ovn_remaining }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -125,10 +131,11 @@
 
 - name: Report the result
   hosts: "{{ __ovn_staying + __ovn_southbound_clients }}"
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/backups.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.restore_answer(__ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost) }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('restore_answer', __ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost) }}"
       run_once: true

@@ -16,6 +16,7 @@
 
 - name: Restart ovn-northd
   hosts: ovn_central:&{{ ovn_host | default('ovn_central') }}
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -54,5 +55,5 @@
 
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.restart_answer(__ovn_restarts.order) }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('restart_answer', __ovn_restarts.order) }}"
       run_once: true

@@ -16,6 +16,7 @@
 
 - name: Prepare the new certificates
   hosts: ovn_central:ovn_chassis{{ __ovn_others }}
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: true
   gather_subset: ["!all", network]
@@ -71,6 +72,7 @@
 # From here on, one failure ends the run: each step requires that the previous one has been verified on every host.
 - name: Trust the new CA beside the old one
   hosts: "{{ ovn_host | default('ovn_central:ovn_chassis' ~ __ovn_others, true) }}{{ __ovn_not_unreachable }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -93,6 +95,7 @@
 
 - name: Activate the new certificates, on one host first
   hosts: "{{ ovn_host | default('ovn_central:ovn_chassis' ~ __ovn_others, true) }}{{ __ovn_not_unreachable }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -116,6 +119,7 @@
 
 - name: Trust only the new CA
   hosts: "{{ ovn_host | default('ovn_central:ovn_chassis' ~ __ovn_others, true) }}{{ __ovn_not_unreachable }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -169,6 +173,7 @@
 # From here on, only after a key has leaked.
 - name: Replace the certificates of encrypted tunnels
   hosts: "{{ 'ovn_chassis' ~ __ovn_not_unreachable if __ovn_pki_closes else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -189,6 +194,7 @@
 # Servers check a certificate only when a connection begins.
 - name: Close the connections that previous certificates have opened
   hosts: "{{ ['ovn_central', 'ovn_interconnect', 'ovn_sb_relay'] | select('in', groups) | join(':') ~ __ovn_not_unreachable if __ovn_pki_closes else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -235,13 +241,14 @@
 
 - name: Report the result
   hosts: "{{ ovn_host | default('ovn_central:ovn_chassis' ~ __ovn_others, true) }}"
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/hosts.yml, vars/certificates.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
         lines: >-
-          {{ __ovn_run | northbound.ovn.rotation_answer(
+          {{ __ovn_run | northbound.ovn.plan('rotation_answer',
                __ovn_pki_plan, __ovn_activated, steps=ovn_rotate_certificates_steps | default(3) | int,
                lost=ovn_rotate_certificates_lost | default('') | split(','), after_leak=__ovn_pki_remaining | select | list if __ovn_pki_closes else []) }}
       run_once: true

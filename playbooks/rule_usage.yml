@@ -9,8 +9,12 @@
   vars:
     __ovn_run_on: [ovn_central, ovn_chassis]
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+
 - name: Count the packets on the chassis
   hosts: ovn_chassis
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   ignore_unreachable: true
@@ -30,13 +34,14 @@
 
 - name: Add up the counts
   hosts: "{{ __ovn_chosen_host }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml]
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_names_northbound }}"
   vars:
-    __ovn_usage_file: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_rule_usage_file | default('rule-usage.json')] | path_join }}"
+    __ovn_usage_file: "{{ ovn_rule_usage_file | default('rule-usage.json') | expanduser | realpath }}"
   tasks:
     - name: Update the file
       block:
@@ -57,9 +62,10 @@
         - name: Combine the counts with those of earlier runs
           ansible.builtin.set_fact:
             __ovn_used: >-
-              {{ hostvars | northbound.ovn.rules_used(chassis=groups['ovn_chassis'], network=__ovn_network,
+              {{ dict(groups['ovn_chassis'] | zip(__ovn_results)) | northbound.ovn.plan('rules_used', network=__ovn_network,
                                                       now=now(utc=true).timestamp(), earlier=__ovn_earlier) }}
           vars:
+            __ovn_results: "{{ groups['ovn_chassis'] | map('extract', hostvars) | map(attribute='__ovn_usage', default={}) }}"
             __ovn_earlier: "{{ lookup('ansible.builtin.file', __ovn_usage_file) | from_json if __ovn_usage_file is exists else {} }}"
 
         - name: Write the file on the controller
@@ -69,8 +75,8 @@
             mode: "0600"
           diff: false
           delegate_to: localhost
-          become: false
           vars:
+            ansible_become: false
             ansible_connection: local
             ansible_python_interpreter: "{{ ansible_playbook_python }}"
       rescue:

@@ -8,6 +8,7 @@
 # With -e ovn_take_over_back=true, the daemons return to the other system. docs/take-over.md explains it.
 - name: Find the OVN daemons
   hosts: all
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -40,10 +41,10 @@
             content: "{{ __ovn_take_over.inventory | to_nice_yaml(indent=2, sort_keys=false) }}"
             mode: "0644"
           delegate_to: localhost
-          become: false
           run_once: true
           when: not __ovn_confirmed
           vars:
+            ansible_become: false
             ansible_connection: local
             ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
@@ -65,6 +66,7 @@
 
 - name: Install the packages, without starting their daemons
   hosts: "{{ ['ovn_central', 'ovn_chassis'] if __ovn_confirmed else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   any_errors_fatal: true
   vars: {__ovn_packages_apt: {lock_timeout: 600, policy_rc_d: 101}} # Debian would start the daemons
@@ -99,8 +101,8 @@
           ansible.builtin.assert:
             that: __ovn_older | length == 0
             fail_msg: >-
-              No daemon was changed. {{ __ovn_older | join(', ') }} is newer than the packages, which could not read its database. Configure package sources with
-              this release, and install it.
+              No daemon was changed. {{ __ovn_older | join(', ') }} is newer than the packages, which could not read its database. Configure package
+              sources with this release, and install it.
             quiet: true
 
         - name: Create the directory of the record
@@ -133,6 +135,7 @@
 
 - name: Adopt the central hosts
   hosts: "{{ groups['ovn_central'] if __ovn_confirmed else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -170,6 +173,7 @@
 
 - name: Adopt the chassis
   hosts: "{{ groups['ovn_chassis'] if __ovn_confirmed else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -201,6 +205,7 @@
 
 - name: Return the hosts to MicroOVN
   hosts: "{{ ['ovn_central', 'ovn_chassis'] if __ovn_confirmed and __ovn_back else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/take_over.yml]
@@ -214,10 +219,11 @@
 
 - name: Report the result
   hosts: all
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/take_over.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.take_over_answer(__ovn_take_over.moves, __ovn_take_over_file, __ovn_confirmed, __ovn_back) }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('take_over_answer', __ovn_take_over.moves, __ovn_take_over_file, __ovn_confirmed, __ovn_back) }}"
       run_once: true

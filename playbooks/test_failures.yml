@@ -14,6 +14,7 @@
 
 - name: Test gateway failures
   hosts: "{{ __ovn_chosen_host }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml]
@@ -27,8 +28,8 @@
           changed_when: false # only temporary files
           check_mode: false
           delegate_to: localhost
-          become: false
           vars: &controller
+            ansible_become: false
             ansible_connection: local
             ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
@@ -75,7 +76,6 @@
               register: __ovn_tested
               failed_when: false # the answer has the failure, without the data of each service
               delegate_to: localhost
-              become: false
               vars: *controller
           always:
             - name: Remove the temporary directory of the controller
@@ -84,7 +84,6 @@
                 state: absent
               changed_when: false # only temporary files
               delegate_to: localhost
-              become: false
               vars: *controller
 
             - name: Remove the temporary directory of the central host
@@ -101,7 +100,7 @@
     - name: End with the answer
       ansible.builtin.import_tasks: tasks/answer.yml
       vars:
-        __ovn_outcome: "{{ __ovn_tested | northbound.ovn.failure_test_answer }}"
+        __ovn_outcome: "{{ __ovn_tested | northbound.ovn.plan('failure_test_answer') }}"
         __ovn_answer:
           lines: "{{ __ovn_outcome.lines + __ovn_choice.lines }}"
           failure: "{{ __ovn_outcome.failure }}"

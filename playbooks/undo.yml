@@ -8,8 +8,12 @@
   vars:
     __ovn_run_on: [ovn_central]
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+
 - name: Prepare the rollback
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/documents.yml]
@@ -44,6 +48,7 @@
 
 - name: Find the last change of the owners
   hosts: "{{ __ovn_responding_hosts }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]
@@ -73,6 +78,7 @@
 
 - name: Roll back the last change of the owners
   hosts: "{{ __ovn_backup_host }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]

@@ -8,8 +8,12 @@
     __ovn_run_on: [ovn_central]
     __ovn_host_required: true
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: plays/addresses.yml
+
 - name: Select a central host
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -19,6 +23,7 @@
 
 - name: Undrain chassis
   hosts: "{{ __ovn_first_reachable }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -39,5 +44,5 @@
 
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.undrain_answer(__ovn_chassis, __ovn_undrained) }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('undrain_answer', __ovn_chassis, __ovn_undrained) }}"
       run_once: true

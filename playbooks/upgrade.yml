@@ -35,12 +35,13 @@
 
 - name: Report the result
   hosts: ovn_central:{{ ovn_upgrade_chassis | default('ovn_chassis') }}{{ __ovn_others }}
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [vars/hosts.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.upgrade_answer(__ovn_upgrade | default({}), __ovn_left | default({}), __ovn_excluded) }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('upgrade_answer', __ovn_upgrade | default({}), __ovn_left | default({}), __ovn_excluded) }}"
       run_once: true
       vars:
         __ovn_excluded: "{{ groups['ovn_chassis'] | default([]) | reject('in', ansible_play_hosts_all) | list }}"

@@ -1,5 +1,5 @@
 ---
-# The tests of .ci/run for each change, and the sanity tests on each supported release of ansible-core.
+# The tests of .ci/run for each change, and the sanity tests and our workarounds on each supported release of ansible-core.
 name: CI
 on:
   push:
@@ -43,3 +43,4 @@ jobs:
             3.13
       - run: tools/bootstrap ci
       - run: tools/env tools/sanity ${{ matrix.ansible-core }}
+      - run: tools/env sh -c 'OVN_ANSIBLE_CORES=$OVN_CACHE/venv-${{ matrix.ansible-core }} pytest tests/integration/task/test_ansible_internals.py'

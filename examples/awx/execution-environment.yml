@@ -11,7 +11,7 @@ dependencies:
   ansible_core:
     package_pip: ansible-core>=2.18
   ansible_runner:
-    package_pip: ansible-runner
+    package_pip: ansible-runner>=2.4.3
   galaxy: collections/requirements.yml
   system:
     - openssh-clients

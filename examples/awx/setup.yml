@@ -12,6 +12,7 @@
     repository_inventory: inventory.yml # or inventory/hosts.yml, in the repository
     nightly: "{{ ['health', 'drift'] if (playbook_dir ~ '/documents') is directory else ['health'] }}"
     nightly_rule: DTSTART:20260101T040000Z RRULE:FREQ=DAILY;INTERVAL=1
+    job_credentials: [] # further credentials of every job template, such as one for Ansible Vault or the databases
     # Further variables: repository_credential, execution_environment, and database_credential, which has the type that this playbook creates.
     playbooks: >-
       {{ query('ansible.builtin.fileglob', *['playbooks/*.yml', 'preview.yml'] | map('regex_replace', '^', playbook_dir ~ '/')) }}
@@ -69,7 +70,7 @@
         project: OVN
         inventory: OVN
         playbook: "{{ item | relpath(playbook_dir) }}"
-        credentials: ["{{ host_credential }}"]
+        credentials: "{{ [host_credential] + job_credentials }}"
         execution_environment: "{{ execution_environment | default(omit) }}"
         become_enabled: true
         job_type: run

@@ -20,13 +20,17 @@
         file_type: directory
       register: found
       delegate_to: localhost
-      become: false
+      vars:
+        ansible_become: false
+        ansible_connection: local
+        ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
     - name: Compare the document of each owner with the Northbound
       northbound.ovn.topology_preview:
         owner: "{{ item.owner }}"
         document: "{{ item.document }}"
         with_earlier: "{{ documents[:index] }}" # a link between two peers opens with the second one
+        sb_remotes: "{{ ovn_southbound.remotes | default(omit) }}"
         exact: true
         managed_elsewhere: "{{ ovn_managed_elsewhere | default(omit) }}"
       loop: "{{ documents }}"

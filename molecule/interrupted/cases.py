@@ -25,23 +25,26 @@ def _site():
     return LabSite("interrupted")
 
 
-def points(count):
+def points(count_tasks):
     chosen = os.environ.get("LAB_POINTS")
-    if chosen == "all":
-        return range(1, count + 1)
-    if chosen:
+    if chosen and chosen != "all":
         return [int(point) for point in chosen.split(",")]
+    numbers = range(1, count_tasks() + 1)
     seed = os.environ.get("LAB_SEED", time.strftime("%F"))
-    print(f"LAB_SEED={seed}")
-    return sorted(random.Random(seed).sample(range(1, count + 1), 3))
+    print(f"{len(numbers)} changing tasks, LAB_SEED={seed}")
+    return numbers if chosen else sorted(random.Random(seed).sample(numbers, 3))
 
 
 def interrupt(site, arguments, prepare, affected, finish=lambda: None):
     """Count the changing tasks in one whole run, and then repeat it with interruptions."""
-    prepare()
-    count = len(site.changing_tasks(arguments))
-    finish()
-    for point in points(count):
+
+    def count_tasks():
+        prepare()
+        tasks = site.changing_tasks(arguments)
+        finish()
+        return len(tasks)
+
+    for point in points(count_tasks):
         prepare()
         done = site.changing_tasks(arguments, stop_after=point)
         site.playbook(arguments)
@@ -52,7 +55,7 @@ def interrupt(site, arguments, prepare, affected, finish=lambda: None):
             attach_workloads(site)
         eventually(lambda: site.works("h1", "ip netns exec web-h1 ping -c 1 -W 1 10.1.0.12"))
         site.wait_until_healthy()
-        print(f"POINT {len(done)} of {count} of {arguments}: {done[-1]}")
+        print(f"POINT {len(done)} of {arguments}: {done[-1]}")
 
 
 def attach_workloads(site):

@@ -22,7 +22,6 @@ SHOP = {
         "web-2": {"address": "10.10.1.12", "groups": ["web"], "floating_ip": FLOATING_IPS["h2"]},
         "web-3": {"address": "10.10.1.13", "groups": ["web"]},
         "job-1": {"groups": ["jobs"]},
-        "vpn": {"routes": ["172.16.0.0/16"]},
     },
     "load_balancers": {
         "pool": {"subnet": "front", "port": 80, "to": {"workloads": ["web-1", "web-2"]}, "health_check": False}
@@ -34,7 +33,6 @@ SHOP = {
             {"direction": "egress", "action": "reject", "to": "10.0.0.0/8", "except": {"workload": "web-2"}},
         ],
     },
-    "peers": {"crm": {"cidr": "10.20.0.0/16"}},
 }
 CRM = {
     "name": "crm",
@@ -89,6 +87,7 @@ def broken_without(site, lost):
 
 def power_off_each(site, hosts, attached):
     """Compare the effect with the prediction of `health`, and return the latter."""
+    eventually(lambda: broken_without(site, None), set())
     risks = site.health()["risks"]
     predicted = {host: {risk["loses"] for risk in risks if risk["host"] == host} for host in hosts}
     for host in hosts:
@@ -129,11 +128,19 @@ def test_new_site(site):
     site.follow(answer)
 
 
-def test_no_workload_is_attached(site):
+def test_power_loss_detaches_all_workloads(site):
     site.module("c1", "network", **SHOP, wait="hv")
+    attach(site, "h1", ["web-1", "job-1"])
+    attach(site, "h2")
+    site.power_off("h1", "h2")
+    site.power_on("h1", "h2")
+    prepare_uplink(site, "h1")
+    prepare_uplink(site, "h2")
+    site.wait_until_healthy()
+
     answer = site.playbook("health")
     assert "no workload is attached" in answer
-    assert answer.count("iface-id=") == 1
+    assert "job-1, web-1, web-2" in answer
     assert "MTU above" not in answer
 
 
@@ -209,6 +216,8 @@ def test_outside_machine_has_a_floating_ip(site):
 
 
 def test_causes_between_networks(site):
+    workloads = {**SHOP["workloads"], "vpn": {"routes": ["172.16.0.0/16"]}}
+    site.module("c1", "network", **{**SHOP, "workloads": workloads}, peers={"crm": {"cidr": "10.20.0.0/16"}})
     site.module("c1", "network", **CRM, wait="hv")
     attach(site, "h1", ["job-1", "api-1"])
     attach(site, "h2", ["vpn", "open-1"])

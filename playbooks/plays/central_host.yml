@@ -2,6 +2,7 @@
 # Chooses the central host for a playbook that needs only one. vars/central_host.yml has it.
 - name: Select a central host
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   tasks:

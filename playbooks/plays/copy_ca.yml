@@ -1,6 +1,7 @@
 ---
 - name: Copy the CA to all central hosts
   hosts: "{{ 'ovn_central' ~ __ovn_not_unreachable if __ovn_has_ca_copies else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [../vars/hosts.yml]

@@ -7,8 +7,12 @@
   vars:
     __ovn_run_on: [ovn_central]
 
+- name: Gather missing addresses
+  ansible.builtin.import_playbook: addresses.yml
+
 - name: Read the documents
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [../vars/documents.yml]

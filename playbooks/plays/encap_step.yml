@@ -3,6 +3,7 @@
 # of them change at once.
 - name: "{{ encap_title | default('Change tunnels') }}"
   hosts: "{{ encap_hosts | default([]) }}"
+  strategy: ansible.builtin.linear
   serial: "{{ encap_batch | default(ovn_migrate_encap_batch) | default([1, '20%'], true) }}"
   become: true
   gather_facts: false

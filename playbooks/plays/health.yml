@@ -1,8 +1,9 @@
 ---
-# Checks the deployment, and sets __ovn_health to the report. No problem makes it fail. plugins/plugin_utils/_task/plans/health_rounds.py has the
+# Checks the deployment, and sets __ovn_health to the report. No problem makes it fail. plugins/plugin_utils/_diagnose/health/rounds.py has the
 # observations of each round. On a host that is unreachable or frozen, __ovn_health_first.silent is true.
 - name: Check the hosts and the databases
   hosts: "{{ [] if __ovn_without_site | default(false) else 'ovn_central:ovn_chassis' ~ __ovn_others }}"
+  strategy: ansible.builtin.linear
   vars_files: [../vars/hosts.yml]
   become: true
   gather_facts: false
@@ -32,7 +33,7 @@
     - name: Evaluate the results
       ansible.builtin.set_fact:
         __ovn_health: >-
-          {{ hostvars | northbound.ovn.health(central=groups['ovn_central'], chassis=groups['ovn_chassis'] | default([]),
+          {{ hostvars | northbound.ovn.plan('health', central=groups['ovn_central'], chassis=groups['ovn_chassis'] | default([]),
                                               groups=groups,
                                               limits=ovn_health_limits | default({}),
                                               election_timer=ovn_databases_election_timer | default(10000)) }}

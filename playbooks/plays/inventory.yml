@@ -5,6 +5,7 @@
 #   __ovn_host_required: true    the playbook does not run without ovn_host
 #   __ovn_run_on_all: true    the playbook refuses --limit if it excludes a host of the deployment
 #   __ovn_not_with_pacemaker: true    the playbook does not support databases that Pacemaker runs
+#   __ovn_reads_role_defaults: true    the playbook uses the variables of roles that it has imported
 #   __ovn_without_site: true    the run reads an archive, and needs no inventory
 #   __ovn_patterns    variables that hold a host pattern, each with the hosts that it selects from
 #
@@ -12,6 +13,7 @@
 # left. If the inventory is empty as well, no play can run at all, and the error comes from `hosts`.
 - name: Check the inventory
   hosts: "{{ 'localhost' if ansible_limit is not defined else 'all' if groups['all'] else undef(hint=__ovn_no_central) }}"
+  strategy: ansible.builtin.linear
   gather_facts: false
   become: false
   tags: always
@@ -39,6 +41,7 @@
                 whole: "{{ 'ovn_central:ovn_chassis' ~ __ovn_others if __ovn_run_on_all | default(false) else '' }}"
                 lacks_host: "{{ __ovn_host_required | default(false) and not ovn_host | default('') }}"
                 has_pacemaker: "{{ __ovn_not_with_pacemaker | default(false) and 'active-backup' in __ovn_modes }}"
+                reads_role_defaults: "{{ __ovn_reads_role_defaults | default(false) }}"
                 pools: "{{ __ovn_pools }}"
                 patterns: "{{ query('ansible.builtin.vars', *__ovn_pools, default='') }}"
           run_once: true

@@ -3,12 +3,14 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: inventory.yml
   vars:
+    __ovn_reads_role_defaults: true
     __ovn_run_on: [ovn_central]
     __ovn_host_required: true
     __ovn_patterns: {ovn_host: ovn_central}
 
 - name: Plan the change of members
   hosts: ovn_central
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [../vars/databases.yml, ../vars/members.yml]
@@ -71,6 +73,7 @@
 
 - name: Remove departing members
   hosts: ovn_central{{ __ovn_not_unreachable }}
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -136,10 +139,11 @@
 
 - name: Report the result
   hosts: ovn_central:ovn_chassis{{ __ovn_others }}
+  strategy: ansible.builtin.linear
   gather_facts: false
   vars_files: [../vars/hosts.yml, ../vars/operation.yml]
   tasks:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.members_answer(__ovn_steps | default({}), ovn_tls | default(true) | bool) }}"
+        lines: "{{ __ovn_run | northbound.ovn.plan('members_answer', __ovn_steps | default({}), ovn_tls | default(true) | bool) }}"
       run_once: true

@@ -3,6 +3,7 @@
 # A central host takes part, since Ansible would end the run without an answer if all hosts of the play were unreachable.
 - name: Connect relays and chassis to the recreated Southbound
   hosts: "{{ __ovn_staying[:1] + __ovn_southbound_clients }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [../vars/backups.yml]

@@ -2,6 +2,7 @@
 # Restarts the database servers of a group, one at a time and the leader last. `__ovn_servers` has the name of the group and of its databases.
 - name: Restart the database servers
   hosts: "{{ groups[__ovn_servers.group | default('')] | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true

@@ -2,6 +2,7 @@
 # Upgrades the databases and ovn-northd. Pinned chassis keep their flows meanwhile.
 - name: Pin the chassis to the current ovn-northd
   hosts: "{{ __ovn_plan.pin | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -21,6 +22,7 @@
 
 - name: Install the packages on the central hosts
   hosts: "{{ __ovn_plan.central | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -78,6 +80,7 @@
 
 - name: Restart the database servers, one at a time
   hosts: "{{ __ovn_plan.central | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -100,6 +103,7 @@
 
 - name: Convert the databases, and restart ovn-northd
   hosts: "{{ __ovn_plan.central | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true

@@ -2,6 +2,7 @@
 # Upgrades the chassis of a phase, in batches: `__ovn_phase` is first or last.
 - name: Upgrade the chassis
   hosts: "{{ __ovn_plan[__ovn_phase | default('first')] | default([]) }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true

@@ -2,6 +2,7 @@
 # Upgrades relays and the interconnection.
 - name: Upgrade the Southbound relays and the interconnection databases, one host at a time
   hosts: "{{ groups['ovn_sb_relay'] | default([]) + groups['ovn_interconnect'] | default([]) if __ovn_plan else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -46,6 +47,7 @@
 
 - name: Convert the interconnection databases
   hosts: "{{ (groups['ovn_interconnect'] | default([]))[:1] if __ovn_plan else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -85,6 +87,7 @@
 
 - name: Restart ovn-ic
   hosts: "{{ groups['ovn_central'] if __ovn_plan else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true

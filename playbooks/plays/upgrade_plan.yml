@@ -2,6 +2,7 @@
 # Plans the upgrade in `__ovn_upgrade`, and backs up the databases.
 - name: Plan the upgrade
   hosts: ovn_central:{{ ovn_upgrade_chassis | default('ovn_chassis') }}
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: true
   gather_subset: ["!all", network]
@@ -98,6 +99,7 @@
 
 - name: Back up the databases
   hosts: "{{ (__ovn_plan.central | default([]))[:1] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   any_errors_fatal: true

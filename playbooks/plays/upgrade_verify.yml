@@ -1,6 +1,7 @@
 ---
 - name: Verify the upgrade
   hosts: "{{ ['ovn_central', ovn_upgrade_chassis | default('ovn_chassis')] if __ovn_plan.procedure | default('none') != 'none' else [] }}"
+  strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [../vars/upgrade.yml]

@@ -6,7 +6,10 @@
   register: __ovn_temporary
   changed_when: false
   delegate_to: localhost
-  become: false
+  vars: &control_node
+    ansible_become: false
+    ansible_connection: local
+    ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
 - name: Copy the backups through the temporary directory
   block:
@@ -26,7 +29,7 @@
       register: __ovn_kept_directory
       when: ovn_backup_fetch is defined
       delegate_to: localhost
-      become: false
+      vars: *control_node
 
     - name: Create the directory for copies on the controller
       ansible.builtin.file:
@@ -37,7 +40,7 @@
         - ovn_backup_fetch is defined
         - not __ovn_kept_directory.stat.exists
       delegate_to: localhost
-      become: false
+      vars: *control_node
 
     - name: Keep copies on the controller
       ansible.builtin.copy:
@@ -50,7 +53,7 @@
         label: "{{ item.0 | basename }}{{ item.1 }}"
       when: ovn_backup_fetch is defined
       delegate_to: localhost
-      become: false
+      vars: *control_node
 
     - name: Create the backup directory on other hosts
       ansible.builtin.file:
@@ -77,4 +80,4 @@
         state: absent
       changed_when: false
       delegate_to: localhost
-      become: false
+      vars: *control_node

@@ -21,4 +21,5 @@
       tags: [always]
       vars:
         __ovn_failures: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='ansible_failed_result', default={}) | list }}"
-        __ovn_reasons: "{{ dict(ansible_play_hosts_all | zip(__ovn_failures)) | northbound.ovn.stopped_lines(__ovn_state | default(''), ansible_check_mode) }}"
+        __ovn_reasons: >-
+          {{ dict(ansible_play_hosts_all | zip(__ovn_failures)) | northbound.ovn.plan('stopped_lines', __ovn_state | default(''), ansible_check_mode) }}

@@ -9,5 +9,5 @@
   changed_when: false # nothing but deploy reads it
   when:
     - not ansible_check_mode
-    - "'all' in ansible_run_tags"
-    - ansible_skip_tags | reject('in', ['notest', 'molecule-notest', 'molecule-idempotence-notest']) | length == 0 # Molecule always skips these
+    - "'untagged' not in ansible_run_tags" # any other tag that selects this task selects all, as one on an import does
+    - ansible_skip_tags | select('match', '(always|tagged|ovn_.*_(preflight|install|configure|service|verify|guard|backup))$') | length == 0

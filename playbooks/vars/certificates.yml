@@ -32,7 +32,7 @@ __ovn_pki_remaining:
 
 # The endpoints of this host's servers, and of the servers that it connects to.
 __ovn_pki_endpoints: >-
-  {{ inventory_hostname | northbound.ovn.pki_endpoints(
+  {{ inventory_hostname | northbound.ovn.plan('pki_endpoints',
        hostvars, __ovn_names_databases.ovn_central, mode=ovn_databases_mode | default('raft'),
        listen=ovn_databases_listen_addresses | default(none), raft=ovn_databases_address | default(none)) }}
 __ovn_pki_peers: >-

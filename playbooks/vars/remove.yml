@@ -166,7 +166,7 @@ __ovn_removal_settings:
 
 # The script that prints what the host has.
 __ovn_reading: >-
-  {{ __ovn_units | northbound.ovn.removal_script(
+  {{ __ovn_units | northbound.ovn.plan('removal_script',
        files=__ovn_files, data=__ovn_data + (__ovn_backup_files if __ovn_removal_settings.data else []),
        packages=__ovn_packages, manager=__ovn_package_manager) }}
 __ovn_packages: "{{ __ovn_names_own.removed_packages if __ovn_package_manager else [] }}"

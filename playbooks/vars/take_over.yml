@@ -3,7 +3,7 @@
 __ovn_confirmed: "{{ ovn_take_over_confirm | default(false) | bool and not ansible_check_mode }}"
 __ovn_back: "{{ ovn_take_over_back | default(false) | bool }}"
 __ovn_record: /etc/ovn/taken-over.json # on each host
-__ovn_take_over_file: "{{ [lookup('ansible.builtin.env', 'PWD'), ovn_take_over_file | default('take-over.yml')] | path_join }}"
+__ovn_take_over_file: "{{ ovn_take_over_file | default('take-over.yml') | expanduser | realpath }}"
 # What moves on this host.
 __ovn_moves: "{{ __ovn_take_over.moves[inventory_hostname] }}"
 

@@ -17,7 +17,7 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import DATABASES
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.store import SentFiles
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.frozen_host import no_cleanup_after_timeout
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import no_cleanup_after_timeout
 
 
 def _standing(given: Any) -> dict[str, Any]:

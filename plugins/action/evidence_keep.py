@@ -10,7 +10,10 @@ import os
 from typing import Any
 
 from ansible.plugins.action import ActionBase
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.frozen_host import no_cleanup_after_timeout
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import (
+    no_cleanup_after_timeout,
+    upload,
+)
 
 SPEC = {"src": {"type": "path", "required": True}, "directory": {"type": "path", "required": True}}
 
@@ -31,14 +34,7 @@ class ActionModule(ActionBase):
             )
             if checked.get("failed"):
                 return {**result, **checked}
-            stored = self._execute_module(module_args={**options, "upload": self._upload(source)}, task_vars=task_vars)
+            stored = self._execute_module(module_args={**options, "upload": upload(self, source)}, task_vars=task_vars)
         if not stored.get("failed"):
             os.unlink(source)
         return {**result, **stored}
-
-    def _upload(self, source: str) -> str:
-        """Copy a file into the private temporary directory of this task on the host, and return its path there."""
-        directory = self._connection._shell.tmpdir or self._make_tmp_path()
-        path = f"{directory}/upload"
-        self._transfer_file(source, path)
-        return path

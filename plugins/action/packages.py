@@ -12,6 +12,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import PackageManager
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.managers import MANAGERS
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import run_action
 
 
 class ActionModule(ActionBase):
@@ -116,16 +117,4 @@ class ActionModule(ActionBase):
 
     def _run_package(self, options: dict[str, Any]) -> dict[str, Any]:
         """Run `ansible.builtin.package`, which chooses the module for the host."""
-        task = self._task.copy()
-        task.args = dict(options)
-        task.module_defaults = []  # those of the user's play are meant for other packages
-        action = self._shared_loader_obj.action_loader.get(
-            "ansible.legacy.package",
-            task=task,
-            connection=self._connection,
-            play_context=self._play_context,
-            loader=self._loader,
-            templar=self._templar,
-            shared_loader_obj=self._shared_loader_obj,
-        )
-        return dict(action.run(task_vars=self._variables))
+        return run_action(self, "ansible.legacy.package", options, self._variables)

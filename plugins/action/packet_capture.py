@@ -16,7 +16,7 @@ from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.limits import CAPTURE, MIB
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.destination import destination, replacing
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.frozen_host import no_cleanup_after_timeout
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import no_cleanup_after_timeout
 
 
 class ActionModule(ActionBase):

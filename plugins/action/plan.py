@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import FILES, plan
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.screen import is_read_by_people
 
 SPEC = {
     "name": {"type": "str", "required": True, "choices": list(FILES)},
@@ -46,7 +47,8 @@ class ActionModule(ActionBase):
         for argument, path in options["reported"].items():
             reported[argument] = {host: extract(host_variables, path) for host, host_variables in hosts.items()}
         planned = plan(options["name"], **reported, **options["given"])
-        if planned.get("notes"):  # at once, since each call passes a queue between processes
+        if planned.get("notes") and is_read_by_people() and not self._task.no_log:
+            # at once, since each call passes a queue between processes
             self._display.display("\n".join("  " + " ".join(note.splitlines()) for note in planned["notes"]))
         for warning in planned.pop("warnings", ()):
             self._display.warning(" ".join(warning.splitlines()))

@@ -13,7 +13,7 @@ from typing import Any
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import lookup_loader
-from ansible.utils.vars import load_extra_vars
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import extra_variables
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun, ApplySettings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import find_drift
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.settings import (
@@ -94,7 +94,7 @@ class ActionModule(ActionBase):
     def _check_guards(self, playbook: str) -> list[str]:
         """Fail if the command has a slip that disables a guard. Return the messages about those in the inventory."""
         messages = near_misses(playbook, self._variables)
-        refusals = [messages[name] for name in load_extra_vars(self._loader) if name in messages]
+        refusals = [messages[name] for name in extra_variables() if name in messages]
         if not self._task.check_mode:
             refusals += hidden_approval(playbook, self._variables)
         if refusals:

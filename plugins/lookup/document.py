@@ -54,6 +54,10 @@ from ansible.plugins.lookup import LookupBase
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.file_text import decoded
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.document_parts import joined
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import (
+    HAS_TRUSTED_TEMPLATES,
+    decrypted_file,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import untrusted
 
 
@@ -65,11 +69,10 @@ class LookupModule(LookupBase):
 
         def text(path: Path) -> str:
             if path.suffix != ".j2":
-                # decrypts files of Ansible Vault
-                return decoded(self._loader._get_file_contents(str(path))[0], str(path))
+                return decoded(decrypted_file(self._loader, str(path)), str(path))
             template = lookup_loader.get("ansible.builtin.template", loader=self._loader, templar=self._templar)
             # Before ansible-core 2.19, the lookup converts a text that looks like a dictionary.
-            options = {} if hasattr(self._templar, "evaluate_expression") else {"convert_data": False}
+            options = {} if HAS_TRUSTED_TEMPLATES else {"convert_data": False}
             return str(template.run([str(path)], variables, **options)[0] or "")
 
         documents = []

@@ -20,7 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 CENTRAL = ("c1", "c2", "c3")
 
-_PATIENCE = 300  # seconds
+_PATIENCE = 180  # seconds
 
 
 def eventually(observe: Callable[[], Any], expected: Any = True, times: int = 1) -> None:
@@ -88,7 +88,7 @@ class LabSite:
                 stderr=output,
                 check=False,
             )
-        assert status in (None, done.returncode), f"exit status {done.returncode}: {log.read_text()[-6000:]}"
+        assert status in (None, done.returncode), f"exit status {done.returncode}: {log.read_text()[-3500:]}"
         return log.read_text()
 
     def playbook(self, arguments: str, status: int | None = 0) -> str:
@@ -101,7 +101,7 @@ class LabSite:
         """Run a playbook, or kill it after a number of changing tasks. Return the names of these tasks."""
         status = None if stop_after else 0
         output = self.run(f"ansible-playbook northbound.ovn.{arguments}", status, LAB_STOP_AFTER=str(stop_after))
-        assert not re.search("(failed|unreachable)=[1-9]", output), output[-6000:]
+        assert not re.search("(failed|unreachable)=[1-9]", output), output[-3500:]
         return re.findall("^CHANGING TASK (.*)", output, re.MULTILINE)
 
     def follow(self, answer: str) -> None:
@@ -126,7 +126,7 @@ class LabSite:
         """Wait until `health` finds no problem."""
         eventually(lambda: self.health()["problems"], [])
 
-    def module(self, hosts: str, name: str, **options: Any) -> None:
+    def module(self, hosts: str, name: str, /, **options: Any) -> None:
         """Run a module of the collection."""
         self.run(shlex.join(["ansible", hosts, "-m", f"northbound.ovn.{name}", "-a", json.dumps(options)]))
 

@@ -149,6 +149,7 @@ class Tree:
         """Return the files of the plugins, roles and playbooks that some texts call."""
         text = "\n".join(values)
         names = set(re.findall(r"northbound\.ovn\.(\w+)", text))
+        names.update(re.findall(r"northbound\.ovn\.plan(?:\(|', )'(\w+)'", text))
         if re.search(r"northbound\.ovn\.[{'\"]", text):  # a computed name can be any word
             names.update(re.findall(r"\w+", text))
         elif "northbound.ovn.plan" in values:

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 import atexit
 import gc
+import os
 import sys
 import zipimport
 
@@ -29,13 +30,15 @@ class _SourceImporter(zipimport.zipimporter):
 
 
 def quick_start() -> None:
-    """Compile each further file once, and collect less garbage. A module calls this before its other imports.
+    """Complete PATH, compile each further file once, and collect less garbage. A module calls this first.
 
     It does nothing unless this file is in an archive: any other process may have more to do than one task.
     """
     loader = globals().get("__loader__")
     if not isinstance(loader, zipimport.zipimporter):
         return
+    # With `su`, root keeps the PATH of the user.
+    os.environ["PATH"] = os.pathsep.join(dict.fromkeys([*os.get_exec_path(), "/usr/local/sbin", "/usr/sbin", "/sbin"]))
     _compile_once(f"{loader.archive}/")
     gc.set_threshold(_GC_THRESHOLD)
     atexit.register(gc.freeze)  # otherwise, Python searches all objects for garbage when it exits

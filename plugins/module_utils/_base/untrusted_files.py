@@ -90,8 +90,19 @@ def open_file(path: str, root: str = "/") -> BinaryIO:
 
     :param root: the root directory of another process, such as `/proc/7/root`. No link leads out of it.
     """
+    if not hasattr(os, "O_PATH"):
+        return _open_portably(path)
     with _find(path, root) as (_directory, _name, file):
         return open(f"/proc/self/fd/{file}", "rb")
+
+
+def _open_portably(path: str) -> BinaryIO:
+    """Open a user's own file on a control node that does not run Linux."""
+    descriptor = os.open(path, os.O_RDONLY | os.O_NONBLOCK)
+    if not stat.S_ISREG(os.fstat(descriptor).st_mode):
+        os.close(descriptor)
+        raise OSError(errno.EINVAL, "not a regular file", path)
+    return os.fdopen(descriptor, "rb")
 
 
 def write_file(path: str, content: bytes) -> None:

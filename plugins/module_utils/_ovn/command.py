@@ -24,12 +24,12 @@ class Terminal(NamedTuple):
 
     :param central: a central host that responds.
     :param hosts: the names in the inventory, by chassis.
-    :param inventory_options: the options `-i` of the run.
+    :param run_options: the inventory, login and vault options of the run.
     """
 
     central: Optional[str] = None
     hosts: Mapping[str, str] = {}
-    inventory_options: Sequence[str] = ()
+    run_options: Sequence[str] = ()
 
 
 class Command(NamedTuple):
@@ -52,7 +52,7 @@ class Command(NamedTuple):
         """Return the command for a shell, after `on HOST: ` unless it runs where the reader is."""
         terminal = terminal or Terminal()
         if self.runs_on is RunsOn.CONTROLLER:
-            return shlex.join([self.words[0], *terminal.inventory_options, *self.words[1:]])
+            return shlex.join([self.words[0], *terminal.run_options, *self.words[1:]])
         text = shlex.join(self.words)
         if self.runs_on is RunsOn.CENTRAL:
             return f"on {terminal.central or 'a central host'}: {text}"

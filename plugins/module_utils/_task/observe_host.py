@@ -108,6 +108,7 @@ class HostObserver:
         return {
             "chassis": chassis,
             "findings": [to_finding(fault) for fault in examined.faults],
+            "offloads": state.local.offloads,
             "attached": [interface["external_ids"]["iface-id"] for interface in state.local.workloads],
             "down_links": [to_finding(fault) for fault in workload_links.check(self._run, state.local)],
         }

@@ -11,8 +11,7 @@ import os
 from collections.abc import Mapping
 from pathlib import Path
 
-# An installed collection has MANIFEST.json, with its version and a checksum of all files. A checkout has galaxy.yml.
-_SINGLE_FILES = ("MANIFEST.json", "galaxy.yml", "playbooks/deploy.yml")
+_SINGLE_FILES = ("galaxy.yml", "playbooks/deploy.yml")
 
 
 def fingerprints(collection: Path, variables: Mapping[str, Mapping[str, str]]) -> dict[str, str]:
@@ -32,8 +31,17 @@ def _checksum_of_sources(collection: str) -> str:
     for directory, _subdirectories, names in os.walk(f"{collection}/roles"):
         if os.path.basename(directory) != "__pycache__":
             paths += [f"{directory}/{name}" for name in names]
-    checksum = hashlib.sha256()
+    checksum = hashlib.sha256(json.dumps(_checksums_of_plugins(collection)).encode())
     for path in sorted(filter(os.path.isfile, paths)):
         with open(path, "rb") as file:
             checksum.update(path.removeprefix(collection).encode() + b"\0" + file.read() + b"\0")
     return checksum.hexdigest()
+
+
+def _checksums_of_plugins(collection: str) -> list[str]:
+    """Return what an installed collection records. The order of its list depends on the release of ansible-core."""
+    listing = Path(collection, "FILES.json")
+    files = json.loads(listing.read_bytes())["files"] if listing.exists() else []
+    return sorted(
+        file["chksum_sha256"] for file in files if file["ftype"] == "file" and file["name"].startswith("plugins")
+    )

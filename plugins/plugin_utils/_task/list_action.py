@@ -11,12 +11,12 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ansible import template as templating
 from ansible.errors import AnsibleActionFail, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.fingerprint import fingerprints
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.role_list import ROLES, ListReader
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import render_template
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.preload import preload_filters
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import untrusted
 
@@ -34,7 +34,6 @@ class ListAction(ActionBase):
         except InvalidValue as e:
             raise AnsibleActionFail(e.message) from None
         result.update(self._execute_module(module_args=options, task_vars=task_vars))
-        self._remove_tmp_path(self._connection._shell.tmpdir)
         return result
 
     @abstractmethod
@@ -42,18 +41,11 @@ class ListAction(ActionBase):
         """Return the options of the module, from those of the task."""
 
     def render(self, text: str, variables: Mapping[str, Any], directories: Sequence[Path]) -> str:
-        """Render a template of a role. The lookup `template` would copy all variables deeply, for each host."""
-        available = {"ansible_managed": "Ansible managed", **self._templar.available_variables, **untrusted(variables)}
-        settings = {"searchpath": [str(directory) for directory in directories], "available_variables": available}
+        """Render a template of a role."""
         try:
-            if hasattr(templating, "trust_as_template"):  # ansible-core 2.19 and newer
-                templar = self._templar.copy_with_new_env(**settings)
-                rendered = templar.template(templating.trust_as_template(text), escape_backslashes=False)
-            else:
-                rendered = self._templar.copy_with_new_env(**settings).do_template(text, escape_backslashes=False)
+            return render_template(self, text, untrusted(variables), [str(directory) for directory in directories])
         except AnsibleError as e:
             raise InvalidValue(str(e)) from e
-        return "" if rendered is None else str(rendered)
 
 
 class ComparisonAction(ListAction):

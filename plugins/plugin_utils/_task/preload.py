@@ -12,9 +12,19 @@ from __future__ import annotations
 from importlib import import_module
 from pathlib import Path
 
+from .plan import FILES
+
 _PLUGINS = "ansible_collections.northbound.ovn.plugins"
-# The files of plans/ that several tasks of each deployment use.
-_PLANS = ("certificate_requirements", "certificates", "databases", "guard", "host_rules", "lists", "servers", "uplinks")
+# The plans that several tasks of each deployment use.
+_PLANS = (
+    "pki_requirements",
+    "pki_problems",
+    "cluster_plan",
+    "guarded_ports",
+    "packages_of",
+    "database_servers",
+    "uplink_needs",
+)
 
 
 def preload_filters() -> None:
@@ -22,4 +32,4 @@ def preload_filters() -> None:
     for path in (Path(__file__).parents[2] / "filter").glob("*.py"):
         import_module(f"{_PLUGINS}.filter.{path.stem}")
     for name in _PLANS:
-        import_module(f"{_PLUGINS}.plugin_utils._task.plans.{name}")
+        import_module(f"{_PLUGINS}.plugin_utils.{FILES[name]}")

@@ -174,7 +174,7 @@ __ovn_controller_settings:
   encap_interface: "{{ ovn_controller_encap_interface }}"
   encap_network: "{{ ovn_controller_encap_network }}"
   encap_ips: "{{ ovn_controller_encap_ips }}"
-  encap_checked: "{{ not ovn_controller_encap_unchecked }}"
+  encap_checked: "{{ not ovn_controller_encap_unchecked | bool }}"
   keep_encap_types: "{{ __ovn_controller_keep_encap_types }}"
   datapath: "{{ ovn_controller_datapath }}"
   underlay_bridge: "{{ ovn_controller_underlay_bridge }}"
@@ -199,14 +199,14 @@ __ovn_controller_offload_settings: >-
 
 # playbooks/migrate_encap.yml plans new types for a running chassis, which otherwise refuses them.
 __ovn_controller_encap_types: "{{ ovn_controller_encap_types }}"
-__ovn_controller_keep_encap_types: "{{ not ovn_controller_encap_unchecked }}"
+__ovn_controller_keep_encap_types: "{{ not ovn_controller_encap_unchecked | bool }}"
 
 # A Southbound with hundreds of chassis can be busy for longer than ovn-controller waits by default, which then connects again and adds to the load.
 __ovn_controller_external_ids: >-
   {{ ({'ovn-remote-probe-interval': 60000} if groups['ovn_chassis'] | default([]) | length >= 250 else {}) | combine(ovn_controller_external_ids) }}
 
 __ovn_controller_manages_packages: "{{ ovn_controller_manage_packages | bool and __ovn_names_manage_packages }}"
-__ovn_controller_uplinks: "{{ ovn_controller_bridge_mappings | northbound.ovn.uplink_needs }}"
+__ovn_controller_uplinks: "{{ ovn_controller_bridge_mappings | northbound.ovn.plan('uplink_needs') }}"
 
 # With the userspace datapath, a bridge carries the tunnel addresses.
 __ovn_controller_underlay: "{{ ovn_controller_datapath == 'netdev' and ovn_controller_underlay_bridge | length > 0 }}"

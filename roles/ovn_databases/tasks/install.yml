@@ -18,7 +18,7 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_databases_list | northbound.ovn.packages_of }}"
+    __ovn_packages_names: "{{ __ovn_databases_list | northbound.ovn.plan('packages_of') }}"
 
 - name: Label the ports and files of the databases for SELinux
   ansible.builtin.include_tasks: selinux.yml

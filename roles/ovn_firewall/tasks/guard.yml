@@ -2,7 +2,7 @@
 # Keeps chassis away from the databases of this host, whether or not firewalld or ufw is active.
 - name: Install nftables if possible
   northbound.ovn.packages:
-    names: "{{ __ovn_firewall_list | northbound.ovn.packages_of }}"
+    names: "{{ __ovn_firewall_list | northbound.ovn.plan('packages_of') }}"
   register: __ovn_firewall_packages
   ignore_errors: true # verify.yml reports the consequence
   when: __ovn_firewall_refuses
@@ -19,7 +19,7 @@
 
 - name: Refuse hosts that may not reach the databases
   northbound.ovn.port_guard:
-    ports: "{{ __ovn_firewall_shared | northbound.ovn.host_rules(group_names) }}"
+    ports: "{{ __ovn_firewall_shared | northbound.ovn.plan('host_rules', group_names) }}"
     refused: "{{ __ovn_firewall_shared.refused }}"
     prune: "{{ __ovn_firewall_shared.unknown | length == 0 }}"
   vars:

@@ -2,7 +2,7 @@
 # One chassis runs these tasks. The settings of the other host count, and its other rules stay.
 - name: Find the hosts that may reach the databases of {{ __ovn_firewall_host }}
   ansible.builtin.set_fact:
-    __ovn_firewall_access: "{{ __ovn_firewall_ports | northbound.ovn.guarded_ports(groups, hostvars, __ovn_firewall_listed) }}"
+    __ovn_firewall_access: "{{ __ovn_firewall_ports | northbound.ovn.plan('guarded_ports', groups, hostvars, __ovn_firewall_listed) }}"
   vars:
     __ovn_firewall_listed:
       clients: "{{ hostvars[__ovn_firewall_host].ovn_firewall_clients | default(ovn_firewall_clients) }}"

@@ -48,13 +48,13 @@ __ovn_firewall_sources: {chassis: "{{ ovn_firewall_chassis }}", clients: "{{ ovn
 
 # The switches that reach BIRD or FRR and its BFD on this host, and the tunnels of EVPN.
 __ovn_firewall_neighbors: >-
-  {{ ovn_bgp_neighbors | default([]) | map(attribute='address') | list if [inventory_hostname] | northbound.ovn.bgp_hosts(hostvars) else [] }}
+  {{ ovn_bgp_neighbors | default([]) | map(attribute='address') | list if [inventory_hostname] | northbound.ovn.plan('bgp_hosts', hostvars) else [] }}
 
 # Who may reach the databases. This reads the addresses of all hosts, so tasks store it in __ovn_firewall_access.
 __ovn_firewall_current_access: >-
-  {{ __ovn_firewall_ports | northbound.ovn.guarded_ports(groups, hostvars, __ovn_firewall_sources, unlisted=ovn_firewall_refuse == 'unlisted') }}
+  {{ __ovn_firewall_ports | northbound.ovn.plan('guarded_ports', groups, hostvars, __ovn_firewall_sources, unlisted=ovn_firewall_refuse == 'unlisted') }}
 __ovn_firewall_free_access: {refused: [], unknown: []}
 
 # The guarded ports of a host.
 __ovn_firewall_host: "{{ inventory_hostname }}"
-__ovn_firewall_guarded: "{{ __ovn_firewall_access | northbound.ovn.host_rules(hostvars[__ovn_firewall_host].group_names) }}"
+__ovn_firewall_guarded: "{{ __ovn_firewall_access | northbound.ovn.plan('host_rules', hostvars[__ovn_firewall_host].group_names) }}"

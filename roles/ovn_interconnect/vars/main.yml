@@ -45,9 +45,13 @@ __ovn_interconnect_arguments:
   - --ovnnb-db={{ __ovn_interconnect_remotes.OVN_Northbound | join(',') }}
   - --ovnsb-db={{ __ovn_interconnect_remotes.OVN_Southbound | join(',') }}
   # It connects only to the clusters with these IDs: it would delete the transit switches that another interconnection lacks.
-  - --ic-nb-db={{ __ovn_interconnect_remotes.OVN_IC_Northbound | northbound.ovn.with_cluster_id(__ovn_interconnect_ids.results[0].stdout | default('')) }}
-  - --ic-sb-db={{ __ovn_interconnect_remotes.OVN_IC_Southbound | northbound.ovn.with_cluster_id(__ovn_interconnect_ids.results[1].stdout | default('')) }}
-__ovn_interconnect_tls_options: "{{ __ovn_interconnect_identity | northbound.ovn.identity_options }}"
+  - >-
+    --ic-nb-db={{ __ovn_interconnect_remotes.OVN_IC_Northbound
+                  | northbound.ovn.plan('with_cluster_id', __ovn_interconnect_ids.results[0].stdout | default('')) }}
+  - >-
+    --ic-sb-db={{ __ovn_interconnect_remotes.OVN_IC_Southbound
+                  | northbound.ovn.plan('with_cluster_id', __ovn_interconnect_ids.results[1].stdout | default('')) }}
+__ovn_interconnect_tls_options: "{{ __ovn_interconnect_identity | northbound.ovn.plan('identity_options') }}"
 
 # Whether the databases respond. In check mode, they may not exist yet.
 __ovn_interconnect_reached: "{{ __ovn_interconnect_ids.results | rejectattr('rc', 'eq', 0) | length == 0 }}"

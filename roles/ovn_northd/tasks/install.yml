@@ -15,4 +15,4 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_northd_list | northbound.ovn.packages_of }}"
+    __ovn_packages_names: "{{ __ovn_northd_list | northbound.ovn.plan('packages_of') }}"

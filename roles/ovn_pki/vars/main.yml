@@ -18,9 +18,9 @@ __ovn_pki_organization: ""
 __ovn_pki_names_host: true
 __ovn_pki_renames_host: "{{ __ovn_pki_names_host and __ovn_pki_found.common_name not in [none, ovn_pki_common_name] }}"
 
-__ovn_pki_lacks_crypto: "{{ ['community.crypto'] | northbound.ovn.missing_collections | length > 0 }}"
+__ovn_pki_lacks_crypto: "{{ ['community.crypto'] | northbound.ovn.plan('missing_collections') | length > 0 }}"
 
-__ovn_pki_problems: "{{ ansible_facts | northbound.ovn.pki_problems(__ovn_pki_settings) }}"
+__ovn_pki_problems: "{{ ansible_facts | northbound.ovn.plan('pki_problems', __ovn_pki_settings) }}"
 __ovn_pki_settings:
   address: "{{ ovn_address | default('') }}"
   mode: "{{ ovn_pki_mode }}"
@@ -41,7 +41,7 @@ __ovn_pki_without_servers: >-
      | difference(__ovn_pki_members + groups['ovn_sb_relay'] | default([])) }}
 
 # What the certificate must be, as options of tls_info.
-__ovn_pki_wanted: "{{ __ovn_pki_certificate_settings | northbound.ovn.pki_requirements }}"
+__ovn_pki_wanted: "{{ __ovn_pki_certificate_settings | northbound.ovn.plan('pki_requirements') }}"
 __ovn_pki_certificate_settings:
   mode: "{{ ovn_pki_mode }}"
   private_key: "{{ ovn_pki_private_key }}"
@@ -59,11 +59,11 @@ __ovn_pki_certificate_settings:
 
 # The host whose CA is used, after read_ca.yml.
 __ovn_pki_signer: "{{ __ovn_pki_copies.source if ovn_pki_ca_copies | bool else ovn_pki_ca_host }}"
-__ovn_pki_copies: "{{ __ovn_pki_stored.results | default([]) | northbound.ovn.ca_copies(ovn_pki_ca_host) }}"
+__ovn_pki_copies: "{{ __ovn_pki_stored.results | default([]) | northbound.ovn.plan('ca_copies', ovn_pki_ca_host) }}"
 __ovn_pki_without_ca: |-
   If you have a copy of {{ ovn_pki_ca_directory }}, restore it there, or on another host that you name in ovn_pki_ca_host.
   If the CA is lost, move all certificates aside, and run the playbook again for all hosts. It then creates a new CA:
-    {{ __ovn_pki_groups | northbound.ovn.ad_hoc_command('mv {0} {0}.lost removes={0}'.format(ovn_pki_certificate)) }}
+    {{ __ovn_pki_groups | northbound.ovn.plan('ad_hoc_command', 'mv {0} {0}.lost removes={0}'.format(ovn_pki_certificate)) }}
 __ovn_pki_groups: "{{ ['ovn_central', 'ovn_chassis', 'ovn_sb_relay', 'ovn_interconnect', 'ovn_vtep', 'ovn_clients'] | select('in', groups) | join(':') }}"
 
 # Suffix of the CA files: empty for the current CA, .new for the next one.
@@ -78,6 +78,8 @@ __ovn_pki_incomplete: "{{ __ovn_pki_plan.authority or __ovn_pki_plan.trust + __o
 
 # The hosts that are known to have a certificate, of any CA, inside and outside this run.
 __ovn_pki_certified: "{{ __ovn_pki_certified_inside + __ovn_pki_certified_outside }}"
-__ovn_pki_certified_inside: "{{ ansible_play_hosts | northbound.ovn.certified_hosts(hostvars) }}"
+__ovn_pki_certified_inside: >-
+  {{ ansible_play_hosts | map('extract', hostvars) | selectattr('__ovn_pki_found.not_after', 'defined') | selectattr('__ovn_pki_found.not_after')
+     | map(attribute='inventory_hostname') }}
 __ovn_pki_certified_outside: "{{ __ovn_pki_outside.results | default([]) | selectattr('stat', 'defined') | selectattr('stat.exists') | map(attribute='item') }}"
 __ovn_pki_hosts_outside: "{{ (groups['ovn_chassis'] | default([]) + groups['ovn_central'] | default([])) | reject('in', ansible_play_hosts_all) }}"

@@ -10,18 +10,17 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.deploy_
 
 RUN = {
     "hosts": ["c1", "h1"],
-    "completed": ["c1", "h1"],
     "is_check": False,
     "has_all_steps": True,
     "has_optional_roles": False,
 }
-FIRST = {"__ovn_central_plan": {"first": True, "deploy": True}}
-NEW_CHASSIS = {"__ovn_chassis_plan": {"chassis": ["h1"], "notes": ["h1: new chassis"]}}
+FIRST = {"central": {"first": True, "deploy": True}}
+NEW_CHASSIS = {"chassis": {"chassis": ["h1"], "notes": ["h1: new chassis"]}}
 SINGLE = {"single_gateways": [{"router": "shop", "port": "shop-to-uplink", "chassis": "h0", "available": ["h1"]}]}
 
 
 def answer(variables, **run):
-    return "\n".join(deploy_answer({"c1": {}, "h1": variables}, {**RUN, **run}))
+    return "\n".join(deploy_answer({**RUN, **variables, **run}))
 
 
 def test_nothing_changed():
@@ -39,11 +38,11 @@ def test_roles_without_a_comparison_may_have_changed_something(run):
         (FIRST, {}, "OVN is deployed on c1, h1.\nNext: ansible-playbook"),
         (FIRST, {"is_check": True}, "This was a check"),
         (NEW_CHASSIS, {}, "Before the run:\n  h1: new chassis\n"),
-        ({"__ovn_deploy_gateways": SINGLE}, {}, "do not use h1 as a standby: shop."),
-        ({"__ovn_deploy_gateways": {"unreachable": True}}, {}, "It is unknown whether"),
-        ({"__ovn_ipsec_unprepared": ["h2"]}, {}, "did not prepare h2"),
-        ({**FIRST, "ansible_failed_result": {"msg": "no eth9"}}, {"completed": ["c1"]}, "Stopped on h1.\nno eth9"),
-        ({}, {"completed": ["c1"]}, "h1: unreachable, or"),
+        ({"gateways": SINGLE}, {}, "do not use h1 as a standby: shop."),
+        ({"gateways": {"unreachable": True}}, {}, "It is unknown whether"),
+        ({"without_ipsec": ["h2"]}, {}, "did not prepare h2"),
+        (FIRST, {"failures": {"h1": {"msg": "no eth9"}}}, "Stopped on h1.\nno eth9"),
+        ({}, {"failures": {"h1": {}}}, "h1: unreachable, or"),
     ],
 )
 def test_answer(variables, run, text):

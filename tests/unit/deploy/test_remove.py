@@ -16,8 +16,8 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.removal import removal_plan
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.removal_script import LIST, removal_script
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.removal.plan import removal_plan
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.removal.script import LIST, removal_script
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 

@@ -9,7 +9,7 @@ import re
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans import take_over
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy import take_over
 
 KEYS = {"system-id": "hv1", "ovn-encap-ip": "10.1.0.11", "ovn-encap-type": "geneve", "ovn-remote": "tcp:10.0.0.1:6642"}
 

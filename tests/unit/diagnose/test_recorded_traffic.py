@@ -14,6 +14,7 @@ from ansible_collections.northbound.ovn.plugins.filter.expectations_from_connect
 )
 from ansible_collections.northbound.ovn.plugins.filter.groups_from_connections import groups_from_connections
 from ansible_collections.northbound.ovn.plugins.filter.security_groups import security_groups
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.conntrack import (
     PEERS,
     TrackedConnection,
@@ -22,8 +23,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.conntra
     connections,
     record,
 )
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.connections import connections_record
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.picture.traffic import page
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.connections import connections_record
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from hypothesis import given
 from hypothesis import strategies as st
@@ -165,8 +166,8 @@ def _seen(port: str, source: str, destination: str, number: int = 5432, time: st
 
 
 def _recorded(*rows: dict[str, Any], earlier: Any = None) -> dict[str, Any]:
-    hosts = {"h1": {"__ovn_tracked": {"connections": list(rows), "pause": 5}}, "h2": {}}
-    return connections_record(hosts, ["h1", "h2"], {"tables": NETWORK}, earlier)
+    hosts = {"h1": {"connections": list(rows), "pause": 5}, "h2": {}}
+    return connections_record(hosts, {"tables": NETWORK}, earlier)
 
 
 def _short(record: dict[str, Any]) -> list[tuple[Any, ...]]:
@@ -201,7 +202,7 @@ def test_record() -> None:
 
 
 def test_other_file_is_kept() -> None:
-    with pytest.raises(AnsibleFilterError, match="is not a record"):
+    with pytest.raises(InvalidValue, match="is not a record"):
         _recorded(earlier={"users": []})
 
 

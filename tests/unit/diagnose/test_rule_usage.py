@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible.errors import AnsibleFilterError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.acl_log import senders
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.rule_usage import Count, counted
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.rule_usage import rules_used
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.rule_usage import rules_used
 
 FLOWS = """NXST_FLOW reply (xid=0x4): flags=[more]
  cookie=0x99ee40bb, duration=32.565s, table=16, n_packets=3, n_bytes=300, idle_age=32, \
@@ -42,11 +42,11 @@ def test_flows() -> None:
 def _read(now: float, earlier: Any, *counts: tuple[int, float, float], hosts: int = 1) -> Any:
     """Read the counts of the ACL on some hosts: the packets, and the ages of its oldest and newest flow."""
     names = ["oldest", "newest"]
-    hostvars: dict[str, Any] = {f"h{number}": {} for number in range(hosts)}
+    results: dict[str, Any] = {f"h{number}": {} for number in range(hosts)}
     for number, (packets, *ages) in enumerate(counts):
         rule = {"packets": packets, "size": packets * 100, "idle": 1, **dict(zip(names, ages))}
-        hostvars[f"h{number}"] = {"__ovn_usage": {"rules": {"aaaaaaaa": rule}}}
-    return rules_used(hostvars, list(hostvars), {"tables": NETWORK}, now, earlier)
+        results[f"h{number}"] = {"rules": {"aaaaaaaa": rule}}
+    return rules_used(results, {"tables": NETWORK}, now, earlier)
 
 
 @pytest.mark.parametrize(
@@ -104,14 +104,12 @@ def test_senders(tmp_path: Path) -> None:
         "senders": found,
     }
     network = {**NETWORK, "ACL": [{**NETWORK["ACL"][0], "name": 'no "telnet"'}]}
-    lines = rules_used(
-        {"h1": {"__ovn_usage": usage}, "h2": {"__ovn_usage": usage}}, ["h1", "h2"], {"tables": network}, 1000
-    )["lines"]
+    lines = rules_used({"h1": usage, "h2": usage}, {"tables": network}, 1000)["lines"]
     assert lines[1].endswith(
         "18 packets, 1800 bytes, last 1970-01-01T00:16:39+00:00, logged from 10.1.0.11 (4), fd00::11 (2)"
     )
 
 
 def test_other_file_is_kept() -> None:
-    with pytest.raises(AnsibleFilterError, match="is not a result"):
+    with pytest.raises(InvalidValue, match="is not a result"):
         _read(1000, {"rules": {}})

@@ -199,7 +199,8 @@ def test_job_template(name: str) -> None:
     assert set(questions) == set(documented) - NOT_ASKED
     for variable, question in questions.items():
         assert question["required"] is (documented[variable] == "required"), variable
-        if "default" in question:
-            assert documented[variable] == f"`{question['default']}`"
+        assert "default" not in question, f"{variable} would override the inventory"
+        if "question_description" in question:
+            assert question["question_description"] == f"Default: {documented[variable].strip('`')}"
         elif question["type"] == "text":
             assert question["required"] or _Playbook(name).accepts_blank(variable), variable

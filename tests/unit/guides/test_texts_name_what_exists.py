@@ -49,11 +49,13 @@ PLUGINS = (
     "roles/*",
 )
 TEXTS = (*MARKDOWN, *CODE, "changelogs/fragments/*.yml")
-# Names of other programs: OVN, Open vSwitch, Linux, Prometheus and Incus.
+# Names of other programs: Ansible, OVN, Open vSwitch, Linux, Prometheus and Incus.
 FOREIGN = {
     "bfd_status",
     "cni_network_config",
     "enable_ovn_sb_db_relay",
+    "group_vars",
+    "private_role_vars",
     "incus_acl",
     "node_exporter",
     "rule_files",
@@ -294,7 +296,12 @@ def test_environment_variables() -> None:
     """Ansible documents its own variables; the code of this collection has the others."""
     source = Path(ansible.__file__).parent
     theirs = "\n".join(
-        path.read_text() for path in [source / "config/base.yml", *source.glob("plugins/doc_fragments/*.py")]
+        path.read_text()
+        for path in [
+            source / "config/base.yml",
+            source / "config/manager.py",
+            *source.glob("plugins/doc_fragments/*.py"),
+        ]
     )
     ours = "\n".join(_texts("tools/*", "Makefile").values())
     known = {*re.findall(r"\bANSIBLE_\w+", theirs), *re.findall(r"\$[{(]?(\w+)|\b(?=OVN_)(\w+)=", ours)}
@@ -379,10 +386,10 @@ def test_defaults_in_guides() -> None:
 def test_changelog_lists_everything() -> None:
     missing = []
     releases = load_yaml((ROOT / "changelogs/changelog.yaml").read_text())["releases"]
-    for kind, pattern in KINDS.items():
+    for kind, pattern in [*KINDS.items(), ("filter", "plugins/filter/*.yml")]:
         for path in ROOT.glob(pattern):
-            if path.is_symlink():
-                continue  # what Ansible does not list
+            if path.is_symlink() or path.name == "plans.py":  # its filters have YAML files
+                continue
             name = path.parts[-3] if kind == "role" else path.stem
             added = re.search(r"^ *version_added: (\S+)$", path.read_text(), re.MULTILINE)
             assert added, f"{path} has no version_added, so the changelog leaves it out"

@@ -21,7 +21,7 @@ INDIRECT = [
     ("playbooks/tasks/recreate_databases.yml", "recovery"),  # a playbook by a single word, and its tasks
     ("playbooks/rotate_certificates.yml", "kubernetes"),  # called by a program
     ("playbooks/health.yml", "enterprise_linux"),  # imported by a shared playbook
-    ("plugins/plugin_utils/_task/plans/upgrade.py", "upgrade"),
+    ("plugins/plugin_utils/_deploy/upgrade/reports.py", "upgrade"),
     ("plugins/plugin_utils/_manage/kubernetes/controller.py", "kubernetes"),  # packed, and imported by a text
     ("plugins/plugin_utils/_diagnose/overview/page.css", "demo"),
     ("plugins/module_utils/_verify/copy/network_copy.py", "kernel"),
@@ -89,7 +89,7 @@ def test_one_scenario_serves_several_files() -> None:
 def test_optional_roles_depend_on_their_word() -> None:
     deciding = "".join(
         (ROOT / file).read_text()
-        for file in ("playbooks/deploy.yml", "playbooks/vars/hosts.yml", "plugins/plugin_utils/_task/plans/bgp.py")
+        for file in ("playbooks/deploy.yml", "playbooks/vars/hosts.yml", "plugins/plugin_utils/_deploy/bgp/bird.py")
     )
     assert [
         role

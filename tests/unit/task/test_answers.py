@@ -9,9 +9,9 @@ from ansible import context
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import failure_lines, playbook_command
 
 
-def test_command_has_the_inventory_of_the_run(monkeypatch):
-    monkeypatch.setattr(context, "CLIARGS", {"inventory": ("/site/my hosts",)})
-    monkeypatch.setenv("PWD", "/site")
+def test_command_has_the_inventory_of_the_run(monkeypatch, tmp_path):
+    monkeypatch.setattr(context, "CLIARGS", {"inventory": (f"{tmp_path}/my hosts",)})
+    monkeypatch.chdir(tmp_path)
     assert playbook_command("health") == "ansible-playbook -i 'my hosts' northbound.ovn.health"
     monkeypatch.setenv("AWX_PRIVATE_DATA_DIR", "/runner")
     assert playbook_command("health") == "ansible-playbook northbound.ovn.health"

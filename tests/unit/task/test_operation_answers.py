@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.removal.plan import _REMOVED
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import plan
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.removal import _REMOVED
 
 RUN = {"hosts": ["c1", "h1"], "completed": ["c1", "h1"], "check": False, "limit": ""}
 BACKUP = {"item": "OVN_Northbound", "action": "made", "file": "/nb.gz", "removed": []}

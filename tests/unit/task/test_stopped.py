@@ -70,4 +70,4 @@ def test_hosts_stop_together_although_one_was_unreachable(tmp_path, venv):
 
     assert done.returncode in (2, 4), done.stderr
     assert "  Stopped on b.\n  broken\n  Halfway.\n  Next:" in done.stdout.rpartition("TASK")[2]
-    assert not re.findall(r"\w continues", done.stdout)
+    assert not re.findall(r"\b[abc] continues", done.stdout)

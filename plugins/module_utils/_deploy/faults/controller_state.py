@@ -209,7 +209,12 @@ def mtu(run: Run, local: LocalStatus) -> dict[str, Any] | None:
     possible = limits(addresses, types, {encap.ip for encap in encaps}, tunnels.encrypted(local.interfaces))
     if possible is None:
         return None
-    actual = {interface["name"]: interface["mtu"] for interface in local.workloads if interface["mtu"]}
+    actual = {}
+    for interface in local.workloads:
+        # After a reboot, an internal interface is back on the host, with the default MTU.
+        is_unused = interface["type"] == "internal" and interface["admin_state"] == "down" and interface["mac_in_use"]
+        if interface["mtu"] and not is_unused:
+            actual[interface["name"]] = interface["mtu"]
     return {
         **possible,
         "largest": max(actual.values(), default=None),

@@ -5,7 +5,9 @@
 
 from __future__ import annotations
 
+import glob
 import os
+import re
 import time
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
@@ -62,7 +64,33 @@ def states(run: Run, names: Iterable[str]) -> dict[str, UnitState]:
     for name in units:
         lines = blocks.get(name, "").splitlines()
         result[name] = _state(name, dict(line.split("=", 1) for line in lines))
+
+    flagged = [name for name in units if result[name].is_unloaded]
+    if flagged and _flags_all_units(run):
+        loaded = _last_load(run)
+        for name in flagged:
+            result[name] = result[name]._replace(is_unloaded=_last_change(name) > loaded)
     return result
+
+
+def _flags_all_units(run: Run) -> bool:
+    """Since systemd 255, enabling any unit without a reload sets the flag even for a unit that has no files."""
+    return "NeedDaemonReload=yes" in run(["systemctl", "show", "--property=NeedDaemonReload", "init.scope"])[1]
+
+
+def _last_load(run: Run) -> float:
+    """Return when systemd has read its units, or else when the host has booted."""
+    text = run(["systemctl", "show", "--property=UnitsLoadTimestampMonotonic", "--value"])[1].strip()
+    return time.time() - time.monotonic() + int(text or 0) / 1e6
+
+
+def _last_change(name: str) -> float:
+    """Return when a file or drop-in of a unit, or of its template, has changed last."""
+    paths = []
+    for unit in {name, re.sub(r"@[^.]*", "@", name)}:
+        pattern = f"{UNIT_DIRECTORY}system/{glob.escape(unit)}*"
+        paths += glob.glob(pattern) + glob.glob(f"{pattern}.d/*")
+    return max((os.lstat(path).st_ctime for path in paths), default=0)
 
 
 def _state(name: str, properties: Mapping[str, str]) -> UnitState:

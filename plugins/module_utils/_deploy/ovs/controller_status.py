@@ -40,6 +40,7 @@ class LocalStatus:
     datapath: Optional[str] = None
     interfaces: list[Row] = field(default_factory=list)
     ssl: Optional[Row] = None
+    offloads: bool = False
 
     @property
     def workloads(self) -> list[Row]:
@@ -75,6 +76,7 @@ def local_status(client: Client) -> LocalStatus:
     recreated = replaced(interface for interface in interfaces if datapaths.get(interface["bridge"]) == "netdev")
     return LocalStatus(
         external_ids=keys,
+        offloads=other_config.get("hw-offload", "").lower() == "true",
         restore_wait=other_config.get("flow-restore-wait", "").lower() == "true",
         bridges=sorted(datapaths),
         datapath=datapaths.get(integration_bridge(keys)),

@@ -49,7 +49,9 @@ class Apt(PackageManager):
         return ModuleCall("ansible.legacy.apt", options)
 
     def is_unavailable(self, result: Mapping[str, Any]) -> bool:
-        return bool(re.search("No package (matching|.* available)|maybe run apt-get update", str(result.get("msg"))))
+        return bool(
+            re.search("No package (matching|.* available)|Unable to fetch some archives", str(result.get("msg")))
+        )
 
     def sources_remedy(self, host: str) -> str:
         return f"Correct /etc/apt/sources.list.d, the network or the name server of {host}"

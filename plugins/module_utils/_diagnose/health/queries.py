@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
-from ..._base.ovsdb.client import Client
+from ..._base.ovsdb.client import Client, Select
 from ..._manage.address_conflicts.check import all_contradictions, summary
 from ..._manage.any_table.query import query
 from ..._ovn.southbound.chassis import chassis_info
@@ -52,7 +52,8 @@ def _choices(northbound: Client, _southbound: Client) -> Result:
         "Gateway_Chassis": priorities,
         "HA_Chassis": priorities,
     }
-    return {"tables": query(northbound, tables)}
+    (policies,) = northbound.select(Select("Logical_Router_Policy", (), ("match",)))
+    return {"tables": query(northbound, tables), "matches_dnat": any("ct.dnat" in row["match"] for row in policies)}
 
 
 def _provider_networks(northbound: Client, _southbound: Client) -> Result:

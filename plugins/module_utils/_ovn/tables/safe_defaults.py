@@ -41,12 +41,14 @@ OF_NETWORKS = {
         ALL,
         (
             "Its bugs spoil the ICMP error, which would be missing without it (0e49f49c7, 43f741c2f), "
-            "or hardware offload (35a3092a5)."
+            "or hardware offload (35a3092a5). All routers build ICMP errors, which can leak memory (2c063b508)."
         ),
     ),
     "nat-addresses": Safe(ALL, "Its bugs only omit announcements, which would all be missing without it (289ec19b0)."),
     "address_mode": Safe(
-        ALL, "23.03.1 ignores a solicitation without a source address, and the guest asks again (430c0fd32)."
+        ALL,
+        "23.03.1 ignores a solicitation without a source address, and the guest asks again (430c0fd32). "
+        "A malformed DHCPv6 request can crash ovn-controller (0e3d1d908).",
     ),
     "send_periodic": Safe(
         ALL, "Only on inner ports. On a gateway port, standby gateways send the router's MAC address (5577e1c50)."
@@ -61,7 +63,9 @@ OF_NETWORKS = {
         "Up to 24.03.2, ovn-controller can rarely crash when it reconnects (a0a5dd8ce). Unchecked backends cost more.",
     ),
     "health checks for IPv6": Safe((23, 3), "Earlier releases drop the packets for a checked IPv6 address."),
-    "apply-after-lb": Safe(ALL, "It breaks hairpins only before 22.03.3 (af4dfa722)."),
+    "apply-after-lb": Safe(
+        ALL, "It breaks hairpins before 22.03.3 (af4dfa722), and drops related ICMP errors in 22.03 (6d0104e33)."
+    ),
     "DNS records without a guard": Safe(
         (25, 3), "Earlier releases let UDP packets from port 53 pass ingress rules (CVE-2025-0650, 474bdfcad)."
     ),

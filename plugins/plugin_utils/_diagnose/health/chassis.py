@@ -174,3 +174,16 @@ def _describe_smaller_underlay(mtus: Mapping[str, ChassisMtu], smallest: Chassis
         f"workloads have an MTU above {smallest.workloads}, so large packets to {few(hosts)} can be lost. "
         "Give the underlay the same MTU on all chassis."
     )
+
+
+def check_offload(report: HealthReport, site: CheckedSite) -> None:
+    """Warn about a match that TC cannot offload."""
+    if site.choices.value is None or not site.choices.value.matches_dnat:
+        return
+    text = (
+        "hardware offload is on, but a routing policy matches on ct.dnat, which can keep the traffic of all networks "
+        "in software. A network has such a policy if it has both a peer and a load balancer."
+    )
+    for host, chassis in site.chassis.ok.items():
+        if chassis.offloads:
+            report.warning(About.CHASSIS, text, host)

@@ -134,6 +134,7 @@ class ChassisState(NamedTuple):
     faults: list[Fault]
     connection: str
     forwards: bool
+    offloads: bool
     # Tunnels
     tunnel_addresses: list[str]
     missing_addresses: Sequence[str]
@@ -163,6 +164,7 @@ class ChassisState(NamedTuple):
             faults=[from_finding(finding) for finding in result["findings"]],
             connection=chassis["connection"],
             forwards=chassis.get("forwards", False),
+            offloads=result.get("offloads", False),
             tunnel_addresses=[encap["ip"] for encap in chassis["encaps"]],
             missing_addresses=chassis["missing_addresses"],
             encrypted=chassis["encrypted"],

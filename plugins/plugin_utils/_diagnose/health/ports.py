@@ -5,13 +5,13 @@
 
 from __future__ import annotations
 
-import re
+from dataclasses import replace
 from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery, HopReply
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import nbctl
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
 
 from .query_results import DownPort, LocalnetPort
 from .report import PLACEHOLDER, About, HealthReport, Severity
@@ -63,14 +63,19 @@ def check_disabled_ports(report: HealthReport, site: CheckedSite) -> None:
 
 
 def check_links_of_workloads(report: HealthReport, site: CheckedSite) -> None:
-    """Warn of workloads whose link is down."""
+    """Warn of workloads whose link is down. Those with the same remedy get one warning."""
     explained_ports = _ports_with_reported_fault(site)
+    alike: dict[tuple[str, str], list[tuple[str, Fault]]] = {}
     for host, chassis in site.chassis.ok.items():
-        if host in site.faulty_chassis_hosts:
-            continue
         for fault in chassis.down_links:
-            if fault.port not in explained_ports:
-                report.warning(About.INTERFACES, fault, host)
+            if host not in site.faulty_chassis_hosts and fault.port not in explained_ports:
+                alike.setdefault((fault.seen, fault.remedy), []).append((host, fault))
+
+    for links in alike.values():
+        ports = few(sorted(str(fault.port) for _host, fault in links))
+        for host, fault in links:
+            text = f"The interfaces of {ports} do not work." if len(links) > 1 else fault.text
+            report.warning(About.INTERFACES, replace(fault, text=text), host)
 
 
 class _UnclaimedInterface(NamedTuple):
@@ -86,6 +91,8 @@ def check_some_workload_is_attached(report: HealthReport, site: CheckedSite) -> 
     if len(site.chassis.ok) < len(site.inventory.chassis):
         return
     down = {port.name for port in site.down_ports.value or () if not port.is_gateway and not port.may_be_down}
+    for state in site.chassis.ok.values():
+        down.update(str(fault.port) for fault in state.down_links)
     if down and all(down.issuperset(chassis.attached) for chassis in site.chassis.ok.values()):
         report.has_no_attached_workload = True
 
@@ -154,8 +161,7 @@ def _describe_down_port(port: DownPort, unclaimed: dict[str, _UnclaimedInterface
             f'"{similar.iface_id}". If it is meant, set iface-id={port.name}.'
         )
     # the same reason of many ports is one finding
-    reason = re.sub(r"external_ids:iface-id-ver=[\w-]+", "the port's iface-id-ver", port.reason)
-    return reason.replace(f"iface-id={port.name}", f"iface-id={PLACEHOLDER}")
+    return port.reason.replace(f"iface-id={port.name}", f"iface-id={PLACEHOLDER}")
 
 
 def check_backends_have_started(report: HealthReport, site: CheckedSite) -> None:

@@ -154,11 +154,13 @@ class NorthboundChoices(NamedTuple):
 
     :param dynamic_routers: the routers with the option dynamic-routing.
     :param drained_chassis: those whose gateways were moved away.
+    :param matches_dnat: whether a routing policy matches on `ct.dnat`.
     """
 
     disabled_ports: set[str]
     dynamic_routers: list[str]
     drained_chassis: set[str]
+    matches_dnat: bool
 
     @classmethod
     def parse(cls, result: Result) -> NorthboundChoices:
@@ -172,6 +174,7 @@ class NorthboundChoices(NamedTuple):
             disabled_ports={row["name"] for row in tables["Logical_Switch_Port"]},
             dynamic_routers=[row["name"] for row in tables["Logical_Router"]],
             drained_chassis=drained,
+            matches_dnat=result.get("matches_dnat", False),
         )
 
 

@@ -36,7 +36,7 @@ class Risk(NamedTuple):
 
 
 _CONSEQUENCES = {
-    Loss.DATABASE: "stops {subjects}, and with that all changes. A cluster needs three working members.",
+    Loss.DATABASE: "stops {subjects}, so nothing can change, and routers learn no new neighbors.",
     Loss.NORTHD: "leaves no ovn-northd to apply changes.",
     Loss.RELAY: "leaves no Southbound relay.",
     Loss.GATEWAY: "stops {subjects}. A router needs two gateway chassis, and BFD to a third chassis.",

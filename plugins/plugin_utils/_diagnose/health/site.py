@@ -11,6 +11,7 @@ from operator import itemgetter
 from typing import Any, NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Stops
+from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
 
 from .host_results import CertificateState, ChassisState, DaemonInfo, KubernetesService, SpeakerState, parse_hop_replies
 from .query_results import (
@@ -79,7 +80,7 @@ class SiteInventory:
     def uses_rbac(self) -> bool:
         """Return whether the Southbound has role-based access control."""
         variables = self.variables[self.central[0]]
-        return bool(variables.get("ovn_databases_rbac", variables.get("ovn_tls", True)))
+        return is_true(variables.get("ovn_databases_rbac", variables.get("ovn_tls", True)))
 
     def physical_networks(self, host: str) -> set[str]:
         """Return the physical networks to which a deployment connects a host."""
@@ -91,7 +92,7 @@ class SiteInventory:
         routers = set()
         for host in speakers:
             for name, settings in (self.variables[host].get("ovn_bgp_routers") or {}).items():
-                if not settings or not settings.get("learn"):
+                if not settings or not is_true(settings.get("learn")):
                     routers.add(name)
         return routers
 

@@ -54,6 +54,7 @@ STEPS = (
     chassis.check_identities,
     chassis.check_faults_of_each_chassis,
     chassis.check_forwarded_ports,
+    chassis.check_offload,
     # Tunnels
     tunnels.check_packets_arrive,
     tunnels.check_loss,
@@ -106,6 +107,11 @@ STEPS = (
 def check(site: CheckedSite) -> HealthReport:
     """Return the problems, the warnings and the state of a site."""
     report = HealthReport()
+    if site.hosts.failed and not site.hosts.ok:
+        hosts.check_hosts_respond(report, site)
+        report.unknown.append("nothing was checked, because no host could be read. OVN itself may be working")
+        return report
+
     for step in STEPS:
         step(report, site)
     return report

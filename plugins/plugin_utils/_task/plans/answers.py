@@ -15,26 +15,45 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import
 
 MOST_DETAILS = 10  # lines between the verdict and the next step, so that both are on the last screen
 
+_FLAGS = {"ask_pass": "-k", "become_ask_pass": "-K", "ask_vault_pass": "--ask-vault-pass"}
+# Each option with the setting that is its default.
+_OPTIONS = {
+    "inventory": ("-i", "DEFAULT_HOST_LIST"),
+    "remote_user": ("-u", "DEFAULT_REMOTE_USER"),
+    "private_key_file": ("--private-key", "DEFAULT_PRIVATE_KEY_FILE"),
+    "connection_password_file": ("--connection-password-file", "CONNECTION_PASSWORD_FILE"),
+    "become_method": ("--become-method", "DEFAULT_BECOME_METHOD"),
+    "become_password_file": ("--become-password-file", "BECOME_PASSWORD_FILE"),
+    "vault_ids": ("--vault-id", "DEFAULT_VAULT_IDENTITY_LIST"),
+    "vault_password_files": ("--vault-password-file", "DEFAULT_VAULT_PASSWORD_FILE"),
+}
+
 
 def playbook_command(name: str, *arguments: str) -> str:
     """Return the command that runs a playbook of the collection with the inventory of this run."""
-    return playbook(name, *arguments).line(Terminal(inventory_options=inventory_options()))
+    return playbook(name, *arguments).line(Terminal(run_options=run_options()))
 
 
 def ad_hoc_command(pattern: str, command: str) -> str:
     """Return the command that runs a program as root on some hosts of this run's inventory."""
-    return shlex.join(["ansible", *inventory_options(), pattern, "--become", "-a", command])
+    return shlex.join(["ansible", *run_options(), pattern, "--become", "-a", command])
 
 
-def inventory_options() -> list[str]:
-    """Return the options `-i` of this run; none if Ansible's settings name the inventory."""
-    if "AWX_PRIVATE_DATA_DIR" in os.environ:  # the inventory of a job exists only in its container
+def run_options() -> list[str]:
+    """Return this run's inventory, login and vault options, unless Ansible's settings have them. None is a secret."""
+    if "AWX_PRIVATE_DATA_DIR" in os.environ:  # the files of a job exist only in its container
         return []
-    sources = list(context.CLIARGS.get("inventory") or ())
-    if sources == list(constants.DEFAULT_HOST_LIST):
-        return []
-    here = os.environ.get("PWD", "") + os.sep
-    return [word for source in sources for word in ("-i", source if here == os.sep else source.removeprefix(here))]
+    options = [option for name, option in _FLAGS.items() if context.CLIARGS.get(name)]
+    for name, (option, setting) in _OPTIONS.items():
+        values = _as_list(context.CLIARGS.get(name))
+        if values != _as_list(getattr(constants, setting, None)):
+            for value in values:
+                options += [option, value.removeprefix(os.getcwd() + os.sep)]
+    return options
+
+
+def _as_list(value: Any) -> list[str]:
+    return [value] if value and isinstance(value, str) else list(value or ())
 
 
 def failure_lines(result: Mapping[str, Any]) -> list[str]:

@@ -12,67 +12,59 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 
 from .answers import playbook_command, stopped_lines
 
-HostVars = Mapping[str, Mapping[str, Any]]
 _SHOWN = 8  # differences
 
 
 class DeployRun(NamedTuple):
     """What Ansible knows at the end of a run.
 
-    :param completed: the hosts that have not failed.
+    :param failures: by host, the result of its failed task; empty if there is none.
+    :param central: the result of the `central_differences` plan, and `chassis` that of `chassis_differences`.
+    :param gateways: the result of the `chassis_info` module.
     :param has_all_steps: False with --tags.
     :param has_optional_roles: whether the site has roles that run without a comparison.
     """
 
     hosts: Sequence[str]
-    completed: Sequence[str]
     is_check: bool
     has_all_steps: bool
     has_optional_roles: bool
+    failures: Mapping[str, Mapping[str, Any]] = {}
+    central: Mapping[str, Any] = {}
+    chassis: Mapping[str, Any] = {}
+    gateways: Mapping[str, Any] = {}
+    without_ipsec: Sequence[str] = ()
+    has_copied_ca: bool = False
 
 
-def deploy_answer(hostvars: HostVars, run: Mapping[str, Any]) -> list[str]:
+def deploy_answer(given: Mapping[str, Any]) -> list[str]:
     """Return the verdict, what has differed or failed, and the next step."""
-    this_run = DeployRun(**run)
-    variables = {host: hostvars[host] for host in this_run.hosts}
-    completed = set(this_run.completed)
-    failed = [host for host in this_run.hosts if host not in completed]
-    if failed:
-        return list(_failures(failed, variables))
+    run = DeployRun(**given)
+    if run.failures:
+        return list(_failures(run.failures))
 
-    central = _registered(variables, "__ovn_central_plan")
-    chassis = _registered(variables, "__ovn_chassis_plan")
-    if central.get("first") and not this_run.is_check:
+    if run.central.get("first") and not run.is_check:
         return [
-            f"OVN is deployed on {few(this_run.hosts)}.",
-            *_work_left(variables),
+            f"OVN is deployed on {few(run.hosts)}.",
+            *_work_left(run),
             f"Next: {playbook_command('health')}",
             "Then describe a network: docs/network.md in the directory of the collection shows how.",
         ]
+
+    central, chassis = run.central, run.chassis
     differs = any([central.get("deploy"), central.get("firewall"), chassis.get("chassis"), chassis.get("firewall")])
     differences = [*central.get("notes", []), *chassis.get("notes", [])]
-    if copies := [host for host in this_run.hosts if variables[host].get("__ovn_pki_copied", {}).get("changed")]:
+    if run.has_copied_ca:
         differs = True
-        differences.append(f"{few(copies)}: no current copy of the CA")
-    return [
-        _verdict(this_run, differs),
-        *_shortened(differences),
-        *_work_left(variables),
-        *_next_step(this_run, differs),
-    ]
+        differences.append("a central host had no current copy of the CA")
+    return [_verdict(run, differs), *_shortened(differences), *_work_left(run), *_next_step(run, differs)]
 
 
-def _registered(variables: HostVars, name: str) -> Any:
-    """Return the result of a task that has run once, on any host."""
-    return next((of_host[name] for of_host in variables.values() if name in of_host), {})
-
-
-def _failures(failed: Sequence[str], variables: HostVars) -> Iterator[str]:
-    results = {host: variables[host].get("ansible_failed_result", {}) for host in failed}
-    yield f"The run has failed on {few(failed)}, and completed on the other hosts."
+def _failures(results: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
+    yield f"The run has failed on {few(results)}, and completed on the other hosts."
     if any(results.values()):
         yield from stopped_lines(results)
-    if without_result := [host for host in failed if not results[host]]:
+    if without_result := [host for host in results if not results[host]]:
         yield f"{few(without_result)}: unreachable, or a task has failed. The lines with 'fatal' above have the reason."
     yield "Next: correct this, and run the same command again."
 
@@ -97,11 +89,11 @@ def _shortened(differences: Sequence[str]) -> Iterator[str]:
         yield f"  and {len(differences) - _SHOWN} more, which are listed above"
 
 
-def _work_left(variables: HostVars) -> Iterator[str]:
-    if unprepared := _registered(variables, "__ovn_ipsec_unprepared"):
-        yield f"NB_Global ipsec was not changed, because this run did not prepare {few(unprepared)}."
+def _work_left(run: DeployRun) -> Iterator[str]:
+    if run.without_ipsec:
+        yield f"NB_Global ipsec was not changed, because this run did not prepare {few(run.without_ipsec)}."
         yield f"Deploy all chassis: {playbook_command('deploy')}"
-    gateways = _registered(variables, "__ovn_deploy_gateways")
+    gateways = run.gateways
     if gateways and "single_gateways" not in gateways:
         yield "It is unknown whether each router has a standby gateway: the central host did not answer."
     elif single := gateways.get("single_gateways"):

@@ -14,11 +14,11 @@ from typing import Any, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.probe import MOST
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.archived import archived_databases
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.answer import explained
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.run import ExplainRun, Row, registered
 
-from .answers import failure_lines, inventory_options, playbook_command
-from .archive import archived_databases
-from .explain_run import ExplainRun, Row, registered
+from .answers import failure_lines, playbook_command, run_options
 
 _RANGES = {"port": (1, 65535), "count": (1, MOST), "watch": (0, 600), "timeout": (1, 3600)}
 _DEFAULTS = {"count": 20, "watch": 0, "timeout": 60}
@@ -136,7 +136,7 @@ def _explained(run: ExplainRun, hostvars: Row, host_of: Mapping[str, str]) -> di
             text = f"The central host {host} is unreachable."
             remedy = f"Check whether {host} is running, and its network."
             faults.append(Fault(Code.HOST_FAILED, text, result.get("msg", ""), remedy).to_result())
-    terminal = Terminal(None if run.question["archive"] else run.reader, host_of, inventory_options())
+    terminal = Terminal(None if run.question["archive"] else run.reader, host_of, run_options())
     return explained({**run.result, "faults": faults}, checks, tests, run.question["without_packets"], terminal)
 
 

@@ -9,13 +9,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible.parsing.dataloader import DataLoader
-from ansible.utils.vars import load_extra_vars
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_names
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.options import needs, packet_options
-
-from .chassis import chassis_names
-from .explain_run import ExplainRun, registered
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.run import ExplainRun, registered
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import extra_variables
 
 Row = Mapping[str, Any]
 
@@ -27,7 +25,7 @@ def not_from_inventory(variables: Row, host: Row) -> dict[str, Any]:
 
     :param host: the entry of hostvars, which has those of the inventory and of `-e`, but not those of a play.
     """
-    extra_vars = load_extra_vars(DataLoader())  # Ansible has read them before
+    extra_vars = extra_variables()
     values = {}
     for name, value in variables.items():
         is_from_inventory = name not in extra_vars and name in host and host[name] == value

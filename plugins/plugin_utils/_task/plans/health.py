@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.st
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.summary import HealthSummary, ShownFinding
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.thresholds import Threshold, Thresholds
 
-from .answers import inventory_options
+from .answers import run_options
 
 
 def health(
@@ -49,7 +49,7 @@ def health(
         risk_texts(report.risks),
         report.has_no_attached_workload,
     )
-    terminal = Terminal(site.responding_central_host, inventory_options=inventory_options())
+    terminal = Terminal(site.responding_central_host, run_options=run_options())
     return {**report.result(terminal), "summary": summary.lines(terminal) + summary.next_step(terminal)}
 
 

@@ -27,7 +27,9 @@ def health_answer(report: Mapping[str, Any]) -> dict[str, Any]:
 
 def archived_health_answer(file: object) -> dict[str, Any]:
     """Return the answer for the report in an archive of `collect`."""
-    from .archive import archived_health  # a run on a site need not compile it
+    from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.archived import (
+        archived_health,  # a run on a site need not compile it
+    )
 
     archived = archived_health(file)
     if archived["refusals"]:

@@ -13,10 +13,9 @@ from typing import Any
 
 from ansible import constants
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_names
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.kubernetes.settings import Settings, Unusable
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.selectors import workload
-
-from .chassis import chassis_names
 
 _PLUGINS = Path(__file__).resolve().parents[3]
 _PACKAGE = "ansible_collections/northbound/ovn/plugins"

@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Any, NamedTuple
 
+from ansible import constants
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import lookup_loader
 
@@ -40,6 +41,7 @@ class Run(NamedTuple):
     has_pacemaker: bool
     pools: Mapping[str, str]
     patterns: Sequence[Any]
+    reads_role_defaults: bool = False
 
 
 def inventory(groups: Groups, variables: Iterable[str], run: Mapping[str, Any]) -> dict[str, Any]:
@@ -58,6 +60,8 @@ def _refusals(groups: Groups, run: Run) -> Iterator[str]:
 
     if not groups.get("ovn_central"):
         yield run.no_central
+    if run.reads_role_defaults and constants.DEFAULT_PRIVATE_ROLE_VARS:
+        yield "This playbook does not support private_role_vars. Run it with ANSIBLE_PRIVATE_ROLE_VARS=false."
     if run.has_pacemaker:
         yield "ovn_databases_mode is active-backup, which this playbook does not support."
     if run.lacks_host:

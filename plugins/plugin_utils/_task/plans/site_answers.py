@@ -8,6 +8,7 @@ from __future__ import annotations
 import shlex
 from collections.abc import Mapping, Sequence
 
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.removal.plan import has_ovn
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.operation import (
     WITHOUT_CHECK,
@@ -15,7 +16,6 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.operati
     Result,
     listed,
 )
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.removal import has_ovn
 
 _CA_STEPS = 3  # trust both CAs, activate the new certificates, trust only the new CA
 

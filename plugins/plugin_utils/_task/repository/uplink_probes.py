@@ -10,8 +10,8 @@ from itertools import product
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery, HopReply
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_names
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.chassis import chassis_names
 
 from .site import Result
 

@@ -27,4 +27,4 @@ __ovn_names_southbound: >-
      | combine({'remotes': ovn_sb_admin_remotes | default(__ovn_names_addresses | northbound.ovn.remotes(16642, tls=__ovn_names_tls))}) }}
 
 # The Raft addresses of the members, by database and host.
-__ovn_names_raft: "{{ __ovn_names_databases.ovn_central | northbound.ovn.raft_addresses(groups['ovn_central'], hostvars, tls=__ovn_names_tls) }}"
+__ovn_names_raft: "{{ __ovn_names_databases.ovn_central | northbound.ovn.plan('raft_addresses', groups['ovn_central'], hostvars, tls=__ovn_names_tls) }}"

@@ -8,7 +8,7 @@ from __future__ import annotations
 import subprocess
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.ca_copies import ca_copies
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.ca_copies import ca_copies
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 

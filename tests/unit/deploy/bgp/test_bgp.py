@@ -17,13 +17,13 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.bgp import ask
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.bgp.bird import read
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.bgp.bird import bgp_hosts, bgp_plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.bgp import (
     check_announcements,
     check_enough_chassis,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.bgp import bgp_hosts, bgp_plan
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 FACTS = {"interfaces": ["br-ex"], "br_ex": {"ipv4": {"address": "172.16.0.11", "netmask": "255.255.255.0"}}}

@@ -13,13 +13,13 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.bgp.frr import read
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.bgp.evpn import evpn_plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.evpn import (
     check_connections,
     check_duplicate_announcements,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.evpn import evpn_plan
 
 FACTS = {"interfaces": ["eth1"], "eth1": {"ipv4": {"address": "172.16.0.11", "netmask": "255.255.255.0"}}}
 NEIGHBORS = [{"address": "172.16.0.1", "as": 65000}, {"address": "fd00::1", "as": 65000}]

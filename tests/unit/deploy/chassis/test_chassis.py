@@ -277,7 +277,7 @@ def test_required_keys_of_a_running_chassis() -> None:
         Conflict,
         match=(
             r"system_id: ovn-controller runs as h1; .* could leave the rows of h1 in the Southbound\. "
-            r"If h2 is the right name"
+            r"If you have renamed the host, set ovn_system_id: h1"
         ),
     ):
         attempt({"system_id": "h2"})

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.mtu import recorded_underlay
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.chassis import chassis_plan
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_plan
 
 FACTS: dict[str, Any] = {
     "interfaces": ["lo", "eth0", "eth-1", "eth2", "eth3"],

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.chassis import encap_steps
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import encap_steps
 
 OLD, NEW = "198.51.100.21", "203.0.113.21"
 FACTS: dict[str, Any] = {

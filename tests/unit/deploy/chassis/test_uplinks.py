@@ -17,8 +17,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis imp
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import uplink_findings
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.controller_status import LocalStatus
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn import inside_host
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.guard import _addresses
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.uplinks import uplink_needs
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.uplinks import uplink_needs
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.guard import _addresses
 from ovn_chassis.uplinks import pairs, steps
 from ovn_chassis.uplinks import rules as uplink_rules
 from ovn_chassis.uplinks.service import KINDS, uplink_of

@@ -25,12 +25,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.mem
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.problems import inventory_problems
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import parse_status
-from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.deploy import plan
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.databases import (
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.databases import (
     cluster_plan,
     listeners,
     raft_addresses,
 )
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.deploy import plan
 
 DB = "OVN_Northbound"
 

@@ -9,7 +9,7 @@ from collections.abc import Iterable
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.databases import (
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.databases import (
     member_steps,
     restart_check,
     restart_steps,

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.databases import (
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.databases import (
     conversion_plan,
     recovery_plan,
     restore_plan,

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.databases import (
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.databases import (
     older_schemas,
     recreation_needs,
 )

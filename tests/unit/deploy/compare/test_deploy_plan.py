@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.deploy import (
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.differences import (
     central_differences,
     chassis_differences,
 )
@@ -103,7 +103,7 @@ def test_new_site():
         "deploy": True,
         "firewall": [],
         "first": True,
-        "backup": ["c3"],
+        "backup": ["c2", "c3"],
         "notes": ["c1, c2, c3: new central hosts"],
         "refusals": [],
     }

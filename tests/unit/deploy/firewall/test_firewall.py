@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall import firewalld as _firewalld
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall import ufw
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.rules import closed, desired
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans import firewall as rules_filter
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall import rules as rules_filter
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 WANTED = {("tcp", "192.0.2.8/30"): {6642}, ("udp", "2001:db8::1"): {6081}}

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.firewall_report import firewall_report
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.host_rules import host_rules
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import host_rules
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.report import firewall_report
 
 SKIPPED = {"changed": False, "skipped": True}
 

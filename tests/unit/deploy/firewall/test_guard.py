@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.gu
     strangers,
     wanted,
 )
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.guard import guarded_ports
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.guard import guarded_ports
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 PORTS = yaml.safe_load((ROOT / "roles/ovn_firewall/vars/main.yml").read_text())["__ovn_firewall_ports"]

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import time
 
@@ -192,7 +193,12 @@ def test_mistakes(keys, message):
 
 @pytest.mark.parametrize(
     ("path", "changes"),
-    [("roles/a/tasks/main.yml", True), ("MANIFEST.json", True), ("galaxy.yml", True), ("roles/a/__pycache__/b", False)],
+    [
+        ("roles/a/tasks/main.yml", True),
+        ("MANIFEST.json", False),
+        ("galaxy.yml", True),
+        ("roles/a/__pycache__/b", False),
+    ],
 )
 def test_fingerprint(tmp_path, path, changes):
     before = fingerprints(tmp_path, {"a": {}})
@@ -200,3 +206,14 @@ def test_fingerprint(tmp_path, path, changes):
     (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
     (tmp_path / path).touch()
     assert (fingerprints(tmp_path, {"a": {}}) != before) == changes
+
+
+def test_fingerprint_depends_on_plugins_but_not_on_their_order(tmp_path):
+    def with_plugins(*checksums):
+        files = [
+            {"name": f"plugins/{checksum}.py", "ftype": "file", "chksum_sha256": checksum} for checksum in checksums
+        ]
+        (tmp_path / "FILES.json").write_text(json.dumps({"files": files}))
+        return fingerprints(tmp_path, {"a": {}})
+
+    assert with_plugins("a", "b") == with_plugins("b", "a") != with_plugins("a", "c")

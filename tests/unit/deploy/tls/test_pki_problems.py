@@ -10,7 +10,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.certificates import pki_endpoints, pki_problems
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.certificates import pki_endpoints, pki_problems
 
 FACTS = {"all_ipv4_addresses": ["192.0.2.21"], "all_ipv6_addresses": ["2001:db8::21"]}
 SETTINGS: dict[str, Any] = {

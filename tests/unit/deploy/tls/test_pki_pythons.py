@@ -19,7 +19,7 @@ def test_inventory_without_an_interpreter(tmp_path: Path) -> None:
         "ansible.builtin.debug": {"msg": "{{ __ovn_pki_pythons | join(' and ') }}"},
         "vars": {"ansible_python_interpreter": "{{ __ovn_pki_pythons | last }}"},
     }
-    variables = {"ovn_pki_ca_host": "c1"}
+    variables = {"ovn_pki_ca_host": "c1", "ovn_pki_ca_copies": False}
     play = {
         "hosts": "h1",
         "gather_facts": False,

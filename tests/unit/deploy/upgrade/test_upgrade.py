@@ -12,8 +12,8 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.apt import offered, read_consequences
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import choose
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.upgrade.plan import HELD, PIN
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.upgrade.reports import upgrade_plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.upgrade.upgrades import BARRIERS, can_roll
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.upgrade import upgrade_plan
 
 RELEASES = [
     f"{year}.{month}"

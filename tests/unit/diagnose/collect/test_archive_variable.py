@@ -10,7 +10,7 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.archive import (
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.collect.archived import (
     archived_databases,
     archived_health,
 )

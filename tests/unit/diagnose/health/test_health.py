@@ -26,9 +26,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import DRAIN_KEY
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.hop_queries import queries_of_chassis
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.rounds import HostRounds
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.drain_uplinks import (
+    takeover_answer,
+    takeover_hosts,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.health import health
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.health_rounds import HostRounds
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.takeover import takeover_answer, takeover_hosts
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 Row = dict[str, Any]
@@ -1181,3 +1184,11 @@ def test_risks_of_a_cluster_that_has_lost_a_member() -> None:
     put(hosts, "c2.daemons.daemons.ovn-northd.status", "paused")
     assert at_risk(hosts, "database") == {"c1", "c2"}
     assert at_risk(hosts, "ovn-northd") == {"c1"}
+
+
+def test_policy_that_ends_offload() -> None:
+    hosts = site()
+    put(hosts, "h1.controller.offloads", True)
+    assert not report(hosts)["warnings"]
+    put(hosts, "c1.disabled.matches_dnat", True)
+    assert [warning["where"] for warning in report(hosts)["warnings"]] == [["h1"]]

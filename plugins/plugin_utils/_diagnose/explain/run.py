@@ -8,9 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_names
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.path import PathInfo
-
-from .chassis import chassis_names
 
 Row = Mapping[str, Any]
 _OPTIONS_OF_THE_QUESTION = ("from", "to", "gateway")

@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible.errors import AnsibleFilterError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import ips_of, parse_entry
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.conntrack import NUMBERS
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.walk import walk
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.picture.traffic import page
@@ -163,21 +163,19 @@ class _Record:
         return [self._connections[key] for key in sorted(self._connections)]
 
 
-def connections_record(
-    hostvars: Mapping[str, Any], chassis: Sequence[str], network: Mapping[str, Any], earlier: Any = None
-) -> Row:
+def connections_record(read: Mapping[str, Any], network: Mapping[str, Any], earlier: Any = None) -> Row:
     """Join what the chassis have tracked with an earlier record.
 
-    :param chassis: the hosts that were asked.
+    :param read: the result of each host that was asked; empty if it has none.
     :param network: the result of `nb_info`.
     """
     if earlier and (not isinstance(earlier, Mapping) or earlier.get("format") != FORMAT):
-        raise AnsibleFilterError(
-            "ovn_record_connections_file: the file exists, but is not a record of this playbook. "
-            "Choose another name, or remove the file."
+        raise InvalidValue(
+            "the file exists, but is not a record of this playbook",
+            option="ovn_record_connections_file",
+            remedy="choose another name, or remove the file",
         )
     known = _Network(network["tables"])
-    read = {host: hostvars[host].get("__ovn_tracked") or {} for host in chassis}
     joined = _Record(known, earlier or {})
     for result in read.values():
         joined.left_out.update(result.get("left_out", ()))

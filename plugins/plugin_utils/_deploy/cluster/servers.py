@@ -60,7 +60,7 @@ def server_check(
     :param found: the members in the result of ovsdb_member_info, by host.
     """
     if mode == "raft":
-        from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.databases import cluster_problems
+        from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.databases import cluster_problems
 
         checked = {name: results for name, results in found.items() if results}
         return {"refusals": cluster_problems(members, checked, election_timer)}

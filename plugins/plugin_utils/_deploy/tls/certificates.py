@@ -120,11 +120,6 @@ def pki_endpoints(
     return endpoints
 
 
-def certified_hosts(hosts: Iterable[str], hostvars: Mapping[str, Any]) -> list[str]:
-    """Return the hosts on which the role ovn_pki has found a certificate."""
-    return [host for host in hosts if hostvars[host].get("__ovn_pki_found", {}).get("not_after")]
-
-
 def missing_collections(names: Iterable[str]) -> list[str]:
     """Return those of the collections that Ansible does not find on the controller."""
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.bgp import (
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.bgp.bird import (
     Interface,
     InvalidBgpSetting,
     Rows,

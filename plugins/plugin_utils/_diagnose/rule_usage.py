@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timezone
 from typing import Any
 
-from ansible.errors import AnsibleFilterError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.named import label_of
 
 Row = dict[str, Any]
@@ -28,18 +28,18 @@ _PARENTS = {
 _RULES = ("ACL", "NAT", "Logical_Router_Static_Route", "Logical_Router_Policy", "Load_Balancer")
 
 
-def rules_used(
-    hostvars: Mapping[str, Any], chassis: Sequence[str], network: Mapping[str, Any], now: float, earlier: Any = None
-) -> Row:
+def rules_used(read: Mapping[str, Any], network: Mapping[str, Any], now: float, earlier: Any = None) -> Row:
     """Add the counts of the chassis to an earlier result.
 
+    :param read: the result of each host that was asked; empty if it has none.
     :param network: the result of `nb_info`.
     :param now: seconds since 1970.
     """
     if earlier and (not isinstance(earlier, Mapping) or earlier.get("format") != FORMAT):
-        raise AnsibleFilterError(
-            "ovn_rule_usage_file: the file exists, but is not a result of this playbook. Choose another name, "
-            "or remove the file."
+        raise InvalidValue(
+            "the file exists, but is not a result of this playbook",
+            option="ovn_rule_usage_file",
+            remedy="choose another name, or remove the file",
         )
     earlier = earlier or {}
     rules = dict(_named(network["tables"], earlier.get("rules", {})))
@@ -47,8 +47,7 @@ def rules_used(
     by_prefix = _by_prefix(rules)
     missing = []
     senders: dict[str, Counter[str]] = {}
-    for host in chassis:
-        result = hostvars[host].get("__ovn_usage") or {}
+    for host, result in read.items():
         counts = result.get("rules")
         if counts is None:
             missing.append(host)

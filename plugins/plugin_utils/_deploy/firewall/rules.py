@@ -11,8 +11,8 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.rules import merged
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import default_address
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.chassis import chassis_plan
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.host_rules import GROUPS
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_plan
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import GROUPS
 
 _WITHOUT_PORTS = ("vtep", "clients")
 _ENCAP = {  # the variables that select the tunnel addresses, and their defaults in the role ovn_controller

@@ -11,7 +11,7 @@ import zlib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Optional, Union
 
-from ansible.module_utils.parsing.convert_bool import boolean
+from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
 
 Address = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 Interface = Union[ipaddress.IPv4Interface, ipaddress.IPv6Interface]
@@ -37,7 +37,7 @@ def bgp_hosts(hosts: Sequence[str], hostvars: Mapping[str, Any]) -> list[str]:
 def _speaks_bgp(variables: Mapping[str, Any]) -> bool:
     if not variables.get("ovn_bgp_as"):
         return False
-    return "ovn_bgp_evpn" in variables or bool(boolean(variables.get("ovn_controller_gateway", False), strict=False))
+    return "ovn_bgp_evpn" in variables or is_true(variables.get("ovn_controller_gateway", False))
 
 
 def as_number(option: str, value: Any) -> int:
@@ -149,7 +149,7 @@ def _router(name: str, given: Mapping[str, Any], row: Mapping[str, Any], datapat
             f"options:requested-tnl-key=4000 options:{_VRF}=4000"
         )
     announced = ",".join(_ANNOUNCED[kind] for kind in given.get("announce", ()))
-    learn = boolean(given.get("learn", False))
+    learn = is_true(given.get("learn", False))
     options = {"dynamic-routing": bool(announced or learn), "dynamic-routing-redistribute": announced or None}
     return {
         "name": name,
@@ -222,7 +222,7 @@ def _routers(
 
 def _check_learning(routers: Mapping[str, Any], controlled: bool, permissions: Rows) -> None:
     learning = [
-        name for name, given in routers.items() if isinstance(given, Mapping) and boolean(given.get("learn", False))
+        name for name, given in routers.items() if isinstance(given, Mapping) and is_true(given.get("learn", False))
     ]
     if learning and controlled and not permissions:
         raise InvalidBgpSetting(

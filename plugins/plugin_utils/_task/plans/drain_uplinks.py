@@ -10,6 +10,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal, run_lines
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_names
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.query_results import (
     ChassisRegistry,
     parse_next_hops,
@@ -20,9 +21,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.ta
     takeovers,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.task_results import observations_in
-
-from .answers import inventory_options, playbook_command
-from .chassis import chassis_names
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command, run_options
 
 Groups = Mapping[str, Sequence[str]]
 
@@ -43,7 +42,7 @@ def takeover_answer(
     :param pattern: the value of ovn_host.
     """
     moves = _moves(drained, hostvars, groups)
-    terminal = Terminal(inventory_options=inventory_options())
+    terminal = Terminal(run_options=run_options())
     routers = set()
     reasons = []
     for move in moves:

@@ -12,7 +12,7 @@ from contextlib import suppress
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis.physical_interfaces import address_entries
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.host_rules import GROUPS
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import GROUPS
 
 _STATED = ("ansible_host", "ovn_address", "ovn_databases_address", "ovn_databases_virtual_address")
 # roles give them to the host later, so facts can lack them

@@ -9,7 +9,10 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.databases import cluster_plan, cluster_problems
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.databases import (
+    cluster_plan,
+    cluster_problems,
+)
 
 Found = Mapping[str, Mapping[str, Any]]  # the result of central_info or deployment_info, by host
 

@@ -18,9 +18,10 @@ from datetime import datetime, timezone
 from functools import cached_property
 from typing import Any, Optional
 
-from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery
+from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.bgp.bird import bgp_hosts
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.hop_queries import (
     address_queries,
     queries_of_chassis,
@@ -30,8 +31,6 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.ta
     Result,
     observations_in,
 )
-
-from .bgp import bgp_hosts
 
 Observations = dict[str, dict[str, Any]]  # the arguments of each, by its name
 _DATABASES = {
@@ -236,7 +235,7 @@ class HostRounds:
         return self._host in self._groups.get(group, ())
 
     def _is_on(self, variable: str) -> bool:
-        return bool(boolean(self._settings.get(variable, True), strict=False))
+        return is_true(self._settings.get(variable, True))
 
     def _seconds(self, variable: str) -> int:
         value = str(self._durations[variable])

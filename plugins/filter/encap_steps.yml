@@ -1,0 +1,18 @@
+---
+DOCUMENTATION:
+  name: encap_steps
+  short_description: "Internal: Plan a change of tunnels"
+  version_added: 1.0.0
+  description:
+    - The same as the P(northbound.ovn.plan#filter) filter with the name C(encap_steps).
+  author: The northbound.ovn authors (@northbound-ovn)
+  options:
+    _input:
+      description: The first argument of the plan.
+      type: raw
+      required: true
+
+RETURN:
+  _value:
+    description: The result of the plan.
+    type: raw
