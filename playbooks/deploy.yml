@@ -471,6 +471,7 @@
       delegate_to: "{{ (query('ansible.builtin.inventory_hostnames', 'ovn_central' ~ __ovn_not_unreachable) + groups['ovn_central']) | first }}"
       run_once: true
       ignore_unreachable: true
+      ignore_errors: true # with run_once, ignore_unreachable alone ends the play
       failed_when: false # the answer tells it
 
 - name: Report the deployment

@@ -190,6 +190,7 @@ def test_first_central_host_is_lost_with_copies(site):
     assert "Remove dead servers" in site.changing_tasks("replace_member -e ovn_host=c1", stop_after=1)
     answer = site.playbook("health", status=2)
     assert "quorum" not in answer
+    assert answer.count("Run  ") == 1
     site.follow(answer)
     assert site.shell("c1", "cat /etc/ovn/pki/ca.pem") == ca
     site.wait_until_healthy()
@@ -222,6 +223,7 @@ def test_causes_between_networks(site):
     attach(site, "h1", ["job-1", "api-1"])
     attach(site, "h2", ["vpn", "open-1"])
     assert re.search("Cause .*no transit to its routes", explain(site, "open-1", "172.16.0.5", 80))
+    assert not site.works("h1", "ip netns exec web-1 timeout 5 bash -c '</dev/tcp/203.0.113.30/443'")
     assert "is the address of web-1 after NAT" in explain(site, "web-1", "203.0.113.30", 443)
     assert "add {workload: web-1} to except" in explain(site, "job-1", "shop/pool", 80)
 

@@ -38,3 +38,16 @@ def test_no_report_through_debug() -> None:
     """Ansible would quote and wrap it."""
     reports = [name for name, task in named_tasks().items() if "ansible.builtin.debug" in task]
     assert [name for name in reports if name.startswith("playbooks/")] == []
+
+
+def test_ignored_host_does_not_end_the_play() -> None:
+    """With run_once, Ansible fails all hosts for an unreachable one, unless the task also ignores errors."""
+    for name, task in named_tasks().items():
+        if task.get("run_once") and task.get("ignore_unreachable"):
+            assert task.get("ignore_errors"), name
+
+
+def test_plays_that_end_the_run_give_a_reason() -> None:
+    for name, play in named_tasks().items():
+        if "hosts" in play and play.get("any_errors_fatal") and play["name"] != "Select a central host":
+            assert any("rescue" in task for task in play["tasks"]), name

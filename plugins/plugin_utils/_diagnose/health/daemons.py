@@ -162,6 +162,8 @@ def _daemons_of_hosts(site: CheckedSite) -> Iterator[_HostDaemons]:
 def check_daemons_of_each_host(report: HealthReport, site: CheckedSite) -> None:
     """Report daemons that do not respond or need a restart, and missing firewall rules."""
     for host, state, daemons in _daemons_of_hosts(site):
+        if host in site.reinstalled_hosts:
+            continue
         # controller_info tells more about the daemons of a chassis
         has_details = host in site.chassis.ok
         for name, daemon in daemons.items():

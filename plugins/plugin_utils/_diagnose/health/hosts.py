@@ -65,7 +65,7 @@ def check_certificates(report: HealthReport, site: CheckedSite) -> None:
     report_failures(report, site.certificates.failed)
     days_left: dict[str, int] = {}
     for host, certificate in site.certificates.ok.items():
-        if certificate.problems:
+        if certificate.problems and host not in site.reinstalled_hosts:
             _report_wrong_certificate(report, host, certificate)
         if certificate.days_left is None:
             continue

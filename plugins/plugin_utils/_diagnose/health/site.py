@@ -26,7 +26,7 @@ from .query_results import (
     parse_unchecked_backends,
     parse_unparsable_rules,
 )
-from .server_results import DatabaseServers, PacemakerState, parse_backup_files
+from .server_results import DatabaseServers, PacemakerState, ServerFault, parse_backup_files
 from .task_results import Parsed, QueryResult, Result, TaskResults, observations_in, parse_query, parse_results
 from .thresholds import Thresholds
 from .tunnel_results import ArrivedPackets, SentPackets, TunnelMeasurements
@@ -280,6 +280,15 @@ class CheckedSite:
     def untrusted_hosts(self) -> set[str]:
         """The hosts with a wrong certificate."""
         return {host for host, certificate in self.certificates.ok.items() if certificate.problems}
+
+    @cached_property
+    def reinstalled_hosts(self) -> set[str]:
+        """The central hosts without database files and ovn-northd. Replacing their members repairs everything."""
+        hosts = {host for host, state in self.hosts.ok.items() if not state.daemons["ovn-northd"].running}
+        for database in self.databases:
+            if database.name in (NORTHBOUND, SOUTHBOUND):
+                hosts &= {host for host, fault in database.faults.items() if fault is ServerFault.MISSING}
+        return hosts if self.databases and self.databases_work else set()
 
     @cached_property
     def all_central_hosts_untrusted(self) -> bool:
