@@ -275,3 +275,19 @@ def test_rename_a_central_host_and_readdress_a_chassis(site):
     site.playbook("deploy")
     assert has_traffic(site, "10.10.1.13")
     site.wait_until_healthy()
+
+
+def test_hidden_single_points_of_failure(site):
+    cut = f"ip saddr {site.net}.0.13 tcp %s 6643 reject with tcp reset"
+    chain = f"chain input {{ type filter hook input priority -99; {cut % 'sport'}; {cut % 'dport'}; }}"
+    site.shell("c1", f"nft 'table ip cut {{ {chain}; }}'; systemctl restart --no-block ovn-ovsdb-server-nb")
+    site.shell("h2", f"ovs-vsctl set Open_vSwitch . external_ids:ovn-remote=ssl:{site.net}.0.11:6642")
+    site.playbook("backup -e ovn_backup_copy=ovn_central")
+    for host in ("c1", "c2"):
+        site.shell(host, "truncate -s 100 /var/backups/ovn/*.gz")
+
+    expected = {("c2", "database"), ("c1", "chassis"), ("db3", "backup")}
+    eventually(lambda: expected - {(risk["host"], risk["loses"]) for risk in site.health()["risks"]}, set())
+    site.shell("c1", "nft delete table ip cut")
+    site.power_off("c1")
+    assert "Nothing was restarted" in site.playbook("rolling_restart", status=2)

@@ -16,6 +16,7 @@
         files: true
       register: __ovn_found
       ignore_unreachable: true
+      ignore_errors: true # with any_errors_fatal, ignore_unreachable alone ends the play
 
     - name: Refuse unsafe restarts
       block:

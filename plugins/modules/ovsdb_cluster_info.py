@@ -148,6 +148,7 @@ cluster:
           description: "First four digits of the leader's server ID, V(self) or V(unknown)."
           type: str
           sample: self
+        incoming: {description: Short IDs of the members that have connected to this one., type: list, elements: str}
         quorate: {description: Whether this server is a member and knows a leader., type: bool, sample: true}
         election_timer: {description: Election timer in milliseconds., type: int, sample: 10000}
         election_timer_next:

@@ -41,10 +41,11 @@ def test_no_report_through_debug() -> None:
 
 
 def test_ignored_host_does_not_end_the_play() -> None:
-    """With run_once, Ansible fails all hosts for an unreachable one, unless the task also ignores errors."""
+    """With run_once or any_errors_fatal, an unreachable host fails all others, unless errors are ignored too."""
     for name, task in named_tasks().items():
-        if task.get("run_once") and task.get("ignore_unreachable"):
-            assert task.get("ignore_errors"), name
+        fatal = task.get("tasks", []) if task.get("any_errors_fatal") else []
+        for step in [task] if task.get("run_once") else fatal:
+            assert step.get("ignore_errors") or not step.get("ignore_unreachable"), name
 
 
 def test_plays_that_end_the_run_give_a_reason() -> None:

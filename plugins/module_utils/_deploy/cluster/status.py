@@ -52,6 +52,7 @@ def parse_status(text: str) -> dict[str, Any]:
         status["role"] = None
     status["quorate"] = status.get("status") == "cluster member" and status.get("leader", "unknown") != "unknown"
     connections = status.pop("connections", "").split()
+    status["incoming"] = [entry.removeprefix("<-") for entry in connections if entry.startswith("<-")]
     leader_for_ms = status.pop("won", 0)
     for row in status["servers"]:
         row["alive"] = _alive(status, row, connections, leader_for_ms)

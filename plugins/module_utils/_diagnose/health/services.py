@@ -12,19 +12,28 @@ from typing import Any
 
 from ..._base.errors import OvsdbError
 from ..._base.program.run import Run, run_checked
+from ..._base.untrusted_files import read_text
 
 _BACKUPS = "OVN_*Z.db.gz"
 _TIMER = Path("/etc/systemd/system/ovn-backup@.timer")
 
 
 def recent_backups(directory: str, seconds: int) -> dict[str, Any]:
-    """Return the backups of the last seconds, and their timer if it is that new."""
-    files = []
-    for path in [*Path(directory).glob(_BACKUPS), _TIMER]:
+    """Return each database's newest intact backup of the last seconds, and their timer if it is that new."""
+    newest: dict[str, Path] = {}
+    for path in [*sorted(Path(directory).glob(_BACKUPS), reverse=True), _TIMER]:
+        database = path.name.partition("-")[0]
         with suppress(FileNotFoundError):
-            if time.time() - path.stat().st_mtime <= seconds:
-                files.append({"path": str(path)})
-    return {"files": files}
+            is_wanted = database not in newest and time.time() - path.stat().st_mtime <= seconds
+            if is_wanted and (path == _TIMER or _is_intact(path)):
+                newest[database] = path
+    return {"files": [{"path": str(path)} for path in newest.values()]}
+
+
+def _is_intact(backup: Path) -> bool:
+    from ..._deploy.cluster.backup import file_checksum
+
+    return read_text(f"{backup}.sha256").startswith(file_checksum(str(backup)))
 
 
 def pacemaker(run: Run) -> dict[str, Any]:

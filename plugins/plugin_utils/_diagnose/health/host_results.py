@@ -101,6 +101,7 @@ class CertificateState(NamedTuple):
     days_left: Optional[int]
     signers: list[SigningCa]
     authority: Optional[str]
+    trusted: set[str]
 
     @classmethod
     def parse(cls, result: Result) -> CertificateState:
@@ -110,7 +111,8 @@ class CertificateState(NamedTuple):
             if authority["fingerprint"] == result["authority"]:
                 signers.append(SigningCa(authority["common_name"], authority["days_left"]))
         problems = [problem.partition(". ")[0].removesuffix(".") for problem in result["problems"]]
-        return cls(problems, result["days_left"], signers, result["authority"])
+        trusted = {authority["fingerprint"] for authority in result["authorities"]}
+        return cls(problems, result["days_left"], signers, result["authority"], trusted)
 
 
 class ChassisMtu(NamedTuple):
@@ -133,6 +135,7 @@ class ChassisState(NamedTuple):
 
     faults: list[Fault]
     connection: str
+    remotes: Sequence[str]
     forwards: bool
     offloads: bool
     # Tunnels
@@ -163,6 +166,7 @@ class ChassisState(NamedTuple):
         return cls(
             faults=[from_finding(finding) for finding in result["findings"]],
             connection=chassis["connection"],
+            remotes=chassis.get("external_ids", {}).get("ovn-remote", "").replace(",", " ").split(),
             forwards=chassis.get("forwards", False),
             offloads=result.get("offloads", False),
             tunnel_addresses=[encap["ip"] for encap in chassis["encaps"]],

@@ -12,7 +12,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.failover impor
 
 from .report import HealthReport, Severity
 from .risks import Loss, Risk
-from .site import CheckedSite
+from .server_results import WorkingServer
+from .site import SOUTHBOUND, CheckedSite
 
 
 def check_redundancy(report: HealthReport, site: CheckedSite) -> None:
@@ -21,6 +22,7 @@ def check_redundancy(report: HealthReport, site: CheckedSite) -> None:
         return
     risks = [
         *_database_risks(site),
+        *_remote_risks(site),
         *_daemon_risks(site),
         *_gateway_risks(site),
         *_ca_risks(site),
@@ -43,9 +45,34 @@ def _if_only(hosts: Collection[str], loss: Loss, subject: str = "") -> Iterator[
 
 def _database_risks(site: CheckedSite) -> Iterator[Risk]:
     for database in site.databases:
+        if not database.serves:
+            continue
         needed = quorum(database.size) if database.is_clustered else 1
-        if database.serves and len(database.connected) == needed:
-            yield from (Risk(host, Loss.DATABASE, database.name) for host in database.connected)
+        for lost in database.connected:
+            survivors = [server for host, server in database.connected.items() if host != lost]
+            if not any(_votes_for(candidate, survivors) >= needed for candidate in survivors):
+                yield Risk(lost, Loss.DATABASE, database.name)
+
+
+def _votes_for(candidate: WorkingServer, servers: Collection[WorkingServer]) -> int:
+    """Two followers need no connection to each other until their leader fails."""
+    return sum(server is candidate or server.hears(candidate) or candidate.hears(server) for server in servers)
+
+
+def _remote_risks(site: CheckedSite) -> Iterator[Risk]:
+    """Yield the members that are the only Southbound server of a chassis."""
+    members = {}
+    for database in site.databases:
+        if database.name == SOUTHBOUND and database.is_clustered:
+            members = {_address_in(server.raft_address): host for host, server in database.connected.items()}
+    for host, chassis in site.chassis.ok.items():
+        addresses = {_address_in(remote) for remote in chassis.remotes}
+        if addresses <= members.keys():
+            yield from _if_only({members[address] for address in addresses}, Loss.CHASSIS, host)
+
+
+def _address_in(remote: str) -> str:
+    return remote.partition(":")[2].rpartition(":")[0]
 
 
 def _daemon_risks(site: CheckedSite) -> Iterator[Risk]:

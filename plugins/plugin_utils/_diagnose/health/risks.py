@@ -17,6 +17,7 @@ class Loss(Enum):
 
     DATABASE = "database"
     NORTHD = "ovn-northd"
+    CHASSIS = "chassis"
     RELAY = "relay"
     GATEWAY = "gateway"
     CA = "ca"
@@ -24,7 +25,7 @@ class Loss(Enum):
 
 
 class Risk(NamedTuple):
-    """One consequence of losing a host. `subject` names the database or gateway."""
+    """One consequence of losing a host. `subject` names the database, chassis or gateway."""
 
     host: str
     loss: Loss
@@ -38,9 +39,10 @@ class Risk(NamedTuple):
 _CONSEQUENCES = {
     Loss.DATABASE: "stops {subjects}, so nothing can change, and routers learn no new neighbors.",
     Loss.NORTHD: "leaves no ovn-northd to apply changes.",
+    Loss.CHASSIS: "leaves {subjects} without a Southbound server. Check ovn_sb_remotes, and run deploy.",
     Loss.RELAY: "leaves no Southbound relay.",
     Loss.GATEWAY: "stops {subjects}. A router needs two gateway chassis, and BFD to a third chassis.",
-    Loss.CA: "loses the CA, unless you have saved it. ovn_pki_ca_copies keeps it on every central host.",
+    Loss.CA: "loses the CA, unless you have saved it. With ovn_pki_ca_copies: true, deploy copies it.",
     Loss.BACKUP: "loses the recent backups, unless you have saved them, as with backup -e ovn_backup_fetch=DIR.",
 }
 

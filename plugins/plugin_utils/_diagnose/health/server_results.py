@@ -76,6 +76,16 @@ class WorkingServer(NamedTuple):
             cluster=cluster,
         )
 
+    @property
+    def raft_address(self) -> str:
+        """The address at which the other members reach it."""
+        return str((self.cluster["status"] or {}).get("address", ""))
+
+    def hears(self, other: WorkingServer) -> bool:
+        """Whether another member has connected to this one. Results without connections count as connected."""
+        incoming = (self.cluster["status"] or {}).get("incoming")
+        return incoming is None or other.short_id in incoming
+
 
 def _server_fault(result: Result) -> Optional[ServerFault]:
     cluster = result["cluster"]

@@ -207,7 +207,14 @@ class CheckedSite:
         results = self._registered("tls", self.inventory.hosts)
         for switch, host in self.inventory.host_of_switch.items():
             results[switch] = self._observed(host, "vtep")
-        return parse_results(results, "days_left", CertificateState.parse)
+        certificates = parse_results(results, "days_left", CertificateState.parse)
+
+        central = [certificates.ok[host] for host in self.inventory.central if host in certificates.ok]
+        for certificate in certificates.ok.values():
+            strangers = [other for other in central if other.trusted and other.trusted.isdisjoint(certificate.trusted)]
+            if not certificate.problems and len(strangers) > len(self.inventory.central) / 2:
+                certificate.problems.append("it has a different CA than most central hosts")
+        return certificates
 
     def _kubernetes_services(self, unit: str, hosts: Iterable[str]) -> dict[str, KubernetesService]:
         results = {host: self._loop_results(host, "kubernetes").get(unit) for host in hosts}
@@ -284,7 +291,8 @@ class CheckedSite:
     @cached_property
     def reinstalled_hosts(self) -> set[str]:
         """The central hosts without database files and ovn-northd. Replacing their members repairs everything."""
-        hosts = {host for host, state in self.hosts.ok.items() if not state.daemons["ovn-northd"].running}
+        central = self._states_of(self.inventory.central)
+        hosts = {host for host, state in central.items() if not state.daemons["ovn-northd"].running}
         for database in self.databases:
             if database.name in (NORTHBOUND, SOUTHBOUND):
                 hosts &= {host for host, fault in database.faults.items() if fault is ServerFault.MISSING}

@@ -45,7 +45,10 @@ def rotation_answer(
             verdict = f"{listed(hosts)} would get new certificates."
         return [verdict, *operation.closing()]
     if not replaces_ca:
-        lines = renewed or ["No certificate was replaced: none is staged, or older than ovn_rotate_certificates_age."]
+        lines = renewed or [
+            "No certificate was replaced: none is staged, or older than ovn_rotate_certificates_age.",
+            "The CA is unchanged. To replace new certificates or a new CA, add -e ovn_rotate_certificates_age=0.",
+        ]
     elif steps < _CA_STEPS:
         return [
             f"The replacement of the CA is paused after step {steps} of {_CA_STEPS}. The hosts trust both CAs.",
@@ -55,6 +58,8 @@ def rotation_answer(
         lines = [f"The CA and the certificates are replaced on {listed(operation.completed)}."]
     if operation.failed:
         lines.append(f"Left behind: {listed(operation.failed)}.")
+    if operation.failed and replaces_ca:
+        lines.append(f"When such a host returns, run: {playbook_command('deploy')}")
     return [*lines, *after_leak, *operation.closing()]
 
 

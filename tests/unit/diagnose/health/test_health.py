@@ -1192,3 +1192,10 @@ def test_policy_that_ends_offload() -> None:
     assert not report(hosts)["warnings"]
     put(hosts, "c1.disabled.matches_dnat", True)
     assert [warning["where"] for warning in report(hosts)["warnings"]] == [["h1"]]
+
+
+def test_host_that_has_missed_a_new_ca() -> None:
+    hosts = site()
+    put(hosts, "c1.tls.authorities.0.fingerprint", "old")
+    (problem,) = report(hosts)["problems"]
+    assert (problem["where"], problem["about"]) == (["c1"], "certificates")
