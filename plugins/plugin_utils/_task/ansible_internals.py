@@ -53,6 +53,9 @@ def run_action(action: ActionBase, name: str, options: Mapping[str, Any], variab
     task = action._task.copy()
     task.args = dict(options)
     task.module_defaults = []
+    if task.delegate_to in variables["groups"]["all"]:
+        # With ansible-core 2.16, `package` fails for an inventory name that a filter has marked as unsafe.
+        task.delegate_to = "".join(task.delegate_to)
     other = action._shared_loader_obj.action_loader.get(
         name,
         task=task,
