@@ -16,7 +16,7 @@
   always:
     - name: Show the answer
       northbound.ovn.answer:
-        lines: "{{ __ovn_reasons + __ovn_after_failure | default([]) }}"
+        lines: "{{ __ovn_reasons | list + __ovn_after_failure | default([]) }}"
       run_once: true
       tags: [always]
       vars:
