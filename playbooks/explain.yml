@@ -13,7 +13,7 @@
 
 - name: Gather missing addresses
   ansible.builtin.import_playbook: plays/addresses.yml
-  vars: {__ovn_without_site: *from_archive}
+  vars: {__ovn_needs_no_addresses: *from_archive}
 
 - name: Find the path between the hosts
   hosts: "{{ __ovn_readers }}"

@@ -9,6 +9,9 @@
 
 - name: Gather missing addresses
   ansible.builtin.import_playbook: addresses.yml
+  vars:
+    __ovn_needs_no_addresses: >-
+      {{ groups['ovn_central'] | default([]) | map('extract', hostvars | default({}), 'ovn_northbound') | select('defined') | list | length > 0 }}
 
 - name: Read the documents
   hosts: ovn_central
