@@ -213,7 +213,7 @@
         - name: Select the members of the databases
           ansible.builtin.group_by:
             key: ovn_restarted
-          changed_when: false
+          changed_when: false # only this run has the group
           when:
             - inventory_hostname in groups['ovn_central']
             - ovn_databases_mode | default('raft') == 'raft'
@@ -221,7 +221,7 @@
         - name: Select the members of the interconnection
           ansible.builtin.group_by:
             key: ovn_restarted_interconnect
-          changed_when: false
+          changed_when: false # only this run has the group
           when: inventory_hostname in groups['ovn_interconnect'] | default([])
       rescue:
         - name: End with the reason

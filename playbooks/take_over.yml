@@ -21,7 +21,7 @@
     - name: Read the daemon locations that an earlier run recorded
       ansible.builtin.command: cat {{ __ovn_record }}
       register: __ovn_recorded
-      changed_when: false
+      changed_when: false # it only reads
       failed_when: false # most hosts have no record
       check_mode: false
 
@@ -94,7 +94,7 @@
         - name: Read the installed releases
           ansible.builtin.command: "{{ item }} --version"
           register: __ovn_installed
-          changed_when: false
+          changed_when: false # it only reads
           loop: [ovs-appctl, ovn-nbctl]
 
         - name: Check that no daemon gets an older release

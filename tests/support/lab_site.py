@@ -29,7 +29,7 @@ def eventually(observe: Callable[[], Any], expected: Any = True, times: int = 1)
     observed: list[Any] = []
     while observed[-times:] != [expected] * times:
         assert time.monotonic() < deadline, f"expected {expected}, but observed {observed[-times:]}"
-        time.sleep(0.5)
+        time.sleep(0.5)  # the hosts send no event for what the cases observe
         observed.append(observe())
 
 

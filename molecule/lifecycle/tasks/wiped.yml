@@ -48,7 +48,7 @@
   loop: &servers [ovn-ovsdb-server-nb, ovn-ovsdb-server-sb]
   delegate_to: c3
 
-- name: Run replace_member, which fails after removing the old members
+- name: Check that replace_member fails when it starts the masked servers
   ansible.builtin.command:
     argv: "{{ ['ansible-playbook', 'northbound.ovn.replace_member', '-eovn_host=c3'] + lab_inventories + ['--inventory=members/three.yml'] }}"
     chdir: "{{ playbook_dir }}"

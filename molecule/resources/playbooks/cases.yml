@@ -5,7 +5,7 @@
   hosts: localhost
   gather_facts: false
   tasks:
-    - name: Run the cases
+    - name: Test the scenario's cases with pytest
       ansible.builtin.command:
         argv: [pytest, -xs, "{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_DIRECTORY') }}/cases.py"]
       register: lab_cases

@@ -66,7 +66,7 @@ PLAY = """
   tasks:
     - {probe: {case: quick}, register: quick}
     - {probe: {case: time_limit}, register: limited, run_once: true}
-    - {probe: {case: timeout_keyword}, timeout: 3, ignore_errors: true, run_once: true}
+    - {probe: {case: timeout_keyword}, timeout: 3, ignore_errors: true, run_once: true} # it must time out
     - assert:
         that:
           - quick.value.extra == ['given']

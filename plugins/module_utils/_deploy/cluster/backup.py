@@ -97,7 +97,7 @@ def store(made: str, checksum: str, db: Database, directory: str) -> str:
 
 def backups(db: Database, directory: str) -> list[Backup]:
     """The backups of a database in a directory, oldest first, verified by their checksums."""
-    return [_verify(file) for file in backup_files(db.name, directory).values()]
+    return [verify_checksum(file) for file in backup_files(db.name, directory).values()]
 
 
 def backup_files(name: str, directory: str) -> dict[str, str]:
@@ -109,7 +109,8 @@ def backup_files(name: str, directory: str) -> dict[str, str]:
     return {match[1]: os.path.join(directory, match[0]) for match in matches if match}
 
 
-def _verify(file: str) -> Backup:
+def verify_checksum(file: str) -> Backup:
+    """Compare a backup with its checksum file."""
     try:
         noted = read_text(f"{file}.sha256").split()
     except FileNotFoundError:
@@ -130,7 +131,7 @@ def remove(backup: Backup) -> None:
 def read_backup(file: str, name: str) -> Content:
     """Read a complete backup, compressed or not, and verify that it is intact and belongs to this database."""
     if os.path.exists(f"{file}.sha256"):
-        damage = _verify(file).damage
+        damage = verify_checksum(file).damage
         if damage:
             raise ClusterError(f"{file} is damaged: {damage}.")
     content = read_content(file)

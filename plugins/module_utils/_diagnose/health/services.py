@@ -12,7 +12,6 @@ from typing import Any
 
 from ..._base.errors import OvsdbError
 from ..._base.program.run import Run, run_checked
-from ..._base.untrusted_files import read_text
 
 _BACKUPS = "OVN_*Z.db.gz"
 _TIMER = Path("/etc/systemd/system/ovn-backup@.timer")
@@ -31,9 +30,9 @@ def recent_backups(directory: str, seconds: int) -> dict[str, Any]:
 
 
 def _is_intact(backup: Path) -> bool:
-    from ..._deploy.cluster.backup import file_checksum
+    from ..._deploy.cluster.backup import verify_checksum
 
-    return read_text(f"{backup}.sha256").startswith(file_checksum(str(backup)))
+    return verify_checksum(str(backup)).damage is None
 
 
 def pacemaker(run: Run) -> dict[str, Any]:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery, RouterHop
@@ -23,18 +23,23 @@ def query_for(hop: RouterHop, networks: Collection[str]) -> Optional[HopQuery]:
     return None
 
 
-def queries_of_chassis(observed: Mapping[str, Result], name: str) -> list[HopQuery]:
-    """Return the queries of a chassis, from the observations of a central host."""
+def _hops_of_chassis(observed: Mapping[str, Result], name: str) -> Iterator[tuple[RouterHop, HopQuery, bool]]:
+    """Yield each next hop that a gateway chassis can ask, with its query, and whether the chassis is active."""
     registered = {chassis["name"]: chassis for chassis in observed.get("chassis", {}).get("chassis", ())}
     if name not in registered:
-        return []
+        return
     is_active = {port["port"]: port["active"] for port in registered[name]["gateway_ports"]}
-    queries: dict[str, HopQuery] = {}
     for hop in map(RouterHop.parse, observed["hops"].get("hops", ())):
         query = query_for(hop, registered[name]["bridge_mappings"])
-        if query is None or hop.gateway_port not in is_active:
-            continue
-        if is_active[hop.gateway_port]:
+        if query and hop.gateway_port in is_active:
+            yield hop, query, is_active[hop.gateway_port]
+
+
+def queries_of_chassis(observed: Mapping[str, Result], name: str) -> list[HopQuery]:
+    """Return the queries of a chassis, from the observations of a central host."""
+    queries: dict[str, HopQuery] = {}
+    for hop, query, is_active in _hops_of_chassis(observed, name):
+        if is_active:
             queries[query.key] = query._replace(
                 gateway_port=hop.gateway_port, router_mac=hop.router_mac, router_ip=hop.router_ip
             )
@@ -45,13 +50,8 @@ def queries_of_chassis(observed: Mapping[str, Result], name: str) -> list[HopQue
 
 def address_queries(observed: Mapping[str, Result], name: str) -> list[HopQuery]:
     """Return a query for each public address of the routers whose active gateway is this chassis."""
-    registered = {chassis["name"]: chassis for chassis in observed.get("chassis", {}).get("chassis", ())}
-    if name not in registered:
-        return []
-    active = {port["port"] for port in registered[name]["gateway_ports"] if port["active"]}
     queries: set[HopQuery] = set()
-    for hop in map(RouterHop.parse, observed["hops"].get("hops", ())):
-        query = query_for(hop, registered[name]["bridge_mappings"])
-        if query and hop.gateway_port in active:
+    for hop, query, is_active in _hops_of_chassis(observed, name):
+        if is_active:
             queries.update(query._replace(address=address) for address in hop.public_addresses)
     return sorted(queries)[:_MOST_ADDRESSES]

@@ -25,7 +25,7 @@ def check_redundancy(report: HealthReport, site: CheckedSite) -> None:
         *_remote_risks(site),
         *_daemon_risks(site),
         *_gateway_risks(site),
-        *_ca_risks(site),
+        *_if_only(site.ca_holders, Loss.CA),
         *_backup_risks(site),
     ]
     if len(site.inventory.hosts) == 1:
@@ -100,10 +100,6 @@ def _gateway_risks(site: CheckedSite) -> Iterator[Risk]:
     for port, of_port in sessions.items():
         for name in fatal_losses(of_port):
             yield Risk(hosts[name], Loss.GATEWAY, site.gateway_titles.get(port, port))
-
-
-def _ca_risks(site: CheckedSite) -> Iterator[Risk]:
-    yield from _if_only(site.ca_holders, Loss.CA)
 
 
 def _backup_risks(site: CheckedSite) -> Iterator[Risk]:
