@@ -6,8 +6,14 @@
 from __future__ import annotations
 
 _TRUE = ("true", "yes", "on", "1", "y", "t")
+_FALSE = ("false", "no", "off", "0", "n", "f")
 
 
 def is_true(value: object) -> bool:
     """Return whether Ansible takes a value as true."""
     return str(value).strip().lower() in _TRUE
+
+
+def is_boolean(value: object) -> bool:
+    """Return whether Ansible takes a value as true or as false."""
+    return str(value).strip().lower() in _TRUE + _FALSE

@@ -11,7 +11,7 @@ import zlib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Optional, Union
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
+from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_boolean, is_true
 
 Address = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 Interface = Union[ipaddress.IPv4Interface, ipaddress.IPv6Interface]
@@ -125,6 +125,13 @@ def _prefixes(router: str, texts: Sequence[Any]) -> dict[str, list[str]]:
     return prefixes
 
 
+def _learns(router: str, given: Mapping[str, Any]) -> bool:
+    value = given.get("learn", False)
+    if not is_boolean(value):
+        raise InvalidBgpSetting(f"ovn_bgp_routers: {router}: learn: {value!r} must be true or false.")
+    return is_true(value)
+
+
 def _router(name: str, given: Mapping[str, Any], row: Mapping[str, Any], datapath: Mapping[str, Any]) -> dict[str, Any]:
     """What the daemon and the Northbound need to know of a router."""
     unknown = sorted(set(given) - {"announce", "prefixes", "learn"})
@@ -149,7 +156,7 @@ def _router(name: str, given: Mapping[str, Any], row: Mapping[str, Any], datapat
             f"options:requested-tnl-key=4000 options:{_VRF}=4000"
         )
     announced = ",".join(_ANNOUNCED[kind] for kind in given.get("announce", ()))
-    learn = is_true(given.get("learn", False))
+    learn = _learns(name, given)
     options = {"dynamic-routing": bool(announced or learn), "dynamic-routing-redistribute": announced or None}
     return {
         "name": name,
@@ -221,9 +228,7 @@ def _routers(
 
 
 def _check_learning(routers: Mapping[str, Any], controlled: bool, permissions: Rows) -> None:
-    learning = [
-        name for name, given in routers.items() if isinstance(given, Mapping) and is_true(given.get("learn", False))
-    ]
+    learning = [name for name, given in routers.items() if isinstance(given, Mapping) and _learns(name, given)]
     if learning and controlled and not permissions:
         raise InvalidBgpSetting(
             f"ovn_bgp_routers: {learning[0]}: learn: this release of OVN does not let chassis write the routes that "

@@ -400,3 +400,17 @@ def test_health_findings(change, line):
 
 def test_two_chassis_cannot_tell_which_one_is_cut_off():
     assert "Add a third chassis" in report(chassis=2, hosts=("h1", "h2"))[0]
+
+
+def test_mistyped_learn_is_refused() -> None:
+    settings = {
+        "as": 65101,
+        "addresses": ["172.16.0.11/24"],
+        "neighbors": [{"address": "172.16.0.1", "as": 65000}],
+        "routers": {"edge": {"learn": "ture"}},
+        "controlled": False,
+    }
+    tables = ("Logical_Router", "Logical_Router_Port", "Advertised_Route", "Datapath_Binding", "RBAC_Permission")
+    empty = dict.fromkeys(tables, ())
+    (refusal,) = bgp_plan("gw1", {}, settings, empty, empty)["refusals"]
+    assert "learn: 'ture' must be true or false" in refusal
