@@ -87,7 +87,7 @@ def _last_load(run: Run) -> float:
 def _last_change(name: str) -> float:
     """Return when a file or drop-in of a unit, or of its template, has changed last."""
     paths = []
-    for unit in {name, re.sub(r"@[^.]*", "@", name)}:
+    for unit in (name, re.sub(r"@[^.]*", "@", name)):
         pattern = f"{UNIT_DIRECTORY}system/{glob.escape(unit)}*"
         paths += glob.glob(pattern) + glob.glob(f"{pattern}.d/*")
     return max((os.lstat(path).st_ctime for path in paths), default=0)

@@ -40,7 +40,8 @@ def check_redundancy(report: HealthReport, site: CheckedSite) -> None:
 
 def _if_only(hosts: Collection[str], loss: Loss, subject: str = "") -> Iterator[Risk]:
     if len(hosts) == 1:
-        yield Risk(next(iter(hosts)), loss, subject)
+        (host,) = hosts
+        yield Risk(host, loss, subject)
 
 
 def _database_risks(site: CheckedSite) -> Iterator[Risk]:
