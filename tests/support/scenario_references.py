@@ -129,7 +129,7 @@ class Tree:
                 return list(_python_texts(file, text))
         except (SyntaxError, yaml.YAMLError):
             pass  # each word counts then
-        return [re.sub(r"\]\(.*?\)", "", text) if file.endswith(".md") else text]  # a link runs nothing
+        return [re.sub(r"\[[^][]*\]\(.*?\)", "", text) if file.endswith(".md") else text]  # a link runs nothing
 
     def _behind(self, name: str, with_playbooks: bool) -> set[str]:
         """Return the files behind `northbound.ovn.NAME`."""
