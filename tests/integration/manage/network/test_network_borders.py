@@ -364,7 +364,7 @@ def test_refusals_need_their_guards(site: Site) -> None:
     assert 'b1 receives inport == "a1"' in by_link_local
     assert holes(4) == ""
     remove_acls(site, "lab_senders", "ip4.src")
-    remove_acls(site, "lab_sg_red", LINK_LOCAL)  # the rule itself
+    remove_acls(site, "lab_sg_red", "ip4.dst == {")  # the rule itself
     by_ipv4 = holes(4)
     assert 'b1 receives inport == "a1"' in by_ipv4
     assert 'receives inport == "a2"' in by_ipv4
