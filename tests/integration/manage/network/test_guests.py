@@ -86,15 +86,24 @@ def lease_left(guest: Guest) -> int:
     return next(address["valid_life_time"] for address in guest.interface()["addr_info"] if address["family"] == "inet")
 
 
+def udhcpc_renews_by_unicast(guest: Guest) -> bool:
+    """Make udhcpc renew its lease. It sends only one request to the server, and broadcasts if it misses the reply."""
+    before = guest.log()
+
+    def has_logged(text: str) -> bool:
+        return guest.log().count(text) > before.count(text)
+
+    guest.run("sh", "-c", "kill -USR1 $(cat /run/udhcpc.pid)")
+    guest.until(lambda: has_logged("lease of"), "renews its lease")
+    return not has_logged("broadcasting renew")
+
+
 def check_renewal(guest: Guest) -> None:
     """The lease must be extended by a request to the server's own address; a client broadcasts it only near the end of
     the hour.
     """
     if guest.name == "udhcpc":  # it ignores T1, and its addresses have no lifetime
-        leases = guest.log().count("lease of")
-        guest.run("sh", "-c", "kill -USR1 $(cat /run/udhcpc.pid)")
-        guest.until(lambda: guest.log().count("lease of") > leases, "renews its lease")
-        assert "broadcasting renew" not in guest.log()
+        assert any(udhcpc_renews_by_unicast(guest) for dummy in range(5)), guest.log()
         return
     seconds = [lease_left(guest)]
 
