@@ -147,27 +147,12 @@
   tasks:
     - name: Adopt the central hosts
       block:
-        - name: Adopt the databases
+        - name: Adopt the databases and ovn-northd
           ansible.builtin.include_role:
             name: northbound.ovn.ovn_databases
             tasks_from: adopt
-          vars: {__ovn_databases_adopted: "{{ __ovn_moves.databases }}"}
-          when: __ovn_moves.databases | length > 0
-
-        - name: Stop ovn-northd, also for the next boot
-          ansible.builtin.systemd_service:
-            name: "{{ __ovn_moves.northd.from }}"
-            state: stopped
-            enabled: false
-          when: __ovn_moves.northd | length > 0
-
-        - name: Start ovn-northd in its new unit
-          ansible.builtin.systemd_service:
-            name: "{{ __ovn_moves.northd.to }}"
-            state: started
-            enabled: true
-            daemon_reload: true
-          when: __ovn_moves.northd | length > 0
+          vars: {__ovn_databases_moves: "{{ __ovn_moves }}"}
+          when: __ovn_moves.adopted | length > 0
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml
@@ -192,7 +177,7 @@
             name: northbound.ovn.ovn_controller
             tasks_from: adopt
           vars: {__ovn_controller_adopted: "{{ __ovn_moves.switch }}"}
-          when: __ovn_moves.switch | length > 0
+          when: __ovn_moves.adopted is superset(['Open_vSwitch', 'ovs-vswitchd', 'ovn-controller'])
 
         - name: Wait until ovn-controller is connected
           northbound.ovn.controller_info:

@@ -18,6 +18,7 @@ from ansible_collections.northbound.ovn.tests.support.lab_site import CENTRAL, L
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 CHASSIS = ("h1", "h2")
+TAKE_OVER = "take_over -e ovn_take_over_confirm=true"
 
 
 @pytest.fixture(name="site")
@@ -101,13 +102,38 @@ def test_convert(site):
     interrupt(site, "convert", lambda: site.set_variables(ovn_tls=not uses_tls(site)), CENTRAL + CHASSIS)
 
 
-def test_take_over(site):
-    def deploy_like_kolla():
-        site.run(f"ansible-playbook {ROOT}/molecule/take_over/kolla.yml")
-        for host in CENTRAL:
-            site.shell(host, "rm -f /etc/ovn/taken-over.json")
+def deploy_like_kolla(site):
+    site.run(f"ansible-playbook {ROOT}/molecule/take_over/kolla.yml")
+    for host in CENTRAL:
+        site.shell(host, "rm -f /etc/ovn/taken-over.json")
 
+
+def test_take_over(site):
     site.set_variables(ovn_tls=False)
     site.playbook("convert")
-    arguments = "take_over -e ovn_take_over_confirm=true"
-    interrupt(site, arguments, deploy_like_kolla, CENTRAL, lambda: site.playbook("deploy"))
+    interrupt(site, TAKE_OVER, lambda: deploy_like_kolla(site), CENTRAL, lambda: site.playbook("deploy"))
+
+
+def test_take_over_with_a_server_that_cannot_start(site):
+    """The old daemons return, and no other host is touched while one of them is down."""
+    drop_ins = "/run/systemd/system/ovn-ovsdb-server-sb.service.d"
+    deploy_like_kolla(site)
+    site.shell("c1", f"mkdir -p {drop_ins}")
+    site.shell("c1", f"printf '[Service]\\nExecStartPre=/bin/false\\n' >{drop_ins}/outage.conf")
+    assert "ovn-ovsdb-server-sb.service failed" in site.playbook(TAKE_OVER, 2)
+    for daemon in ("nb_db", "sb_db", "northd"):
+        assert site.works("c1", f"systemctl is-active kolla-ovn_{daemon}-container")
+        assert site.works("c1", f"systemctl is-enabled kolla-ovn_{daemon}-container")
+    eventually(lambda: site.works("c1", "ovn-nbctl --no-leader-only -t 2 --wait=sb sync"))
+    site.shell("c1", f"rm -r {drop_ins}")
+
+    databases = "kolla-ovn_nb_db-container kolla-ovn_sb_db-container"
+    site.shell("c1", f"systemctl stop {databases}")
+    assert "c1: OVN_Northbound is not running" in site.playbook(TAKE_OVER, 2)
+    assert site.works("c2", "systemctl is-active kolla-ovn_nb_db-container")
+
+    site.shell("c1", f"systemctl start {databases}")
+    eventually(lambda: site.works("c1", "ovn-sbctl --no-leader-only -t 2 show"))
+    site.playbook(TAKE_OVER)
+    site.playbook("deploy")
+    site.wait_until_healthy()

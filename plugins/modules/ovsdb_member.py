@@ -24,9 +24,10 @@ options:
   state:
     description:
       - V(present) ensures that the database file exists and has these settings.
+      - V(prepared) only writes O(listeners), for a server that gets its database file later.
       - V(absent) leaves the cluster with the agreement of the other members, stops O(unit) and moves the file aside.
     type: str
-    choices: [present, absent]
+    choices: [present, prepared, absent]
     default: present
   database:
     description: The database.
@@ -159,7 +160,7 @@ quick_start()
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import DATABASES, database, observe
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.membership import keep, retire
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.membership import keep, prepare, retire
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.workspace import remove_abandoned
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
@@ -167,7 +168,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 def main() -> None:
     module = AnsibleModule(
         argument_spec={
-            "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+            "state": {"type": "str", "choices": ["present", "prepared", "absent"], "default": "present"},
             "database": {"type": "str", "choices": list(DATABASES), "required": True},
             "create": {"type": "bool", "default": False},
             "backup": {"type": "path"},
@@ -190,6 +191,7 @@ def main() -> None:
             "data_directory": {"type": "path", "default": "/var/lib/ovn"},
             "run_directory": {"type": "path", "default": "/var/run/ovn"},
         },
+        required_if=[("state", "prepared", ["listeners"])],
         supports_check_mode=True,
     )
     db = database(
@@ -198,7 +200,7 @@ def main() -> None:
         module.params["run_directory"],
         relay=module.params["relay"],
     )
-    act = keep if module.params["state"] == "present" else retire
+    act = {"present": keep, "prepared": prepare, "absent": retire}[module.params["state"]]
     if not module.check_mode:
         remove_abandoned(db.data_directory)
     guarded(

@@ -30,6 +30,7 @@ _OWN = {
 _RAFT = {"OVN_Northbound": "6643", "OVN_Southbound": "6644"}
 # The ports of the databases in the units of the roles.
 _PORTS = re.compile(r"p(?:tcp|ssl):(6641|6642|6643|6644|16642)(?::.*)?")
+_CENTRAL = ("OVN_Northbound", "OVN_Southbound", "ovn-northd")
 _SWITCH = ("Open_vSwitch", "ovs-vswitchd", "ovn-controller")
 # It enables and starts the other daemons of MicroOVN when it starts.
 _MANAGER = "snap.microovn.daemon.service"
@@ -54,6 +55,7 @@ def take_over_plan(found: Mapping[str, Row], recorded: Mapping[str, str], back: 
         if daemons and not result.get("has_libraries", True):
             without_libraries.append(host)
         record = json.loads(recorded[host] or "{}")
+        refusals += [f"{host}: {_stopped(name, origin)}" for name, origin in record.items() if name not in daemons]
         moves[host] = _moves(daemons, record if back else _OWN, record)
         notes += [f"{host}: {_note(name, process, moves[host])}" for name, process in daemons.items()]
     site = FoundSite(hosts)
@@ -81,6 +83,18 @@ def _note(name: str, process: Row, moves: Row) -> str:
     if new_unit:
         note += f", and continues in {new_unit}"
     return note
+
+
+def _stopped(name: str, origin: Row) -> str:
+    """Tell how to start a recorded daemon. While a database server is down, stopping another can cost the quorum."""
+    own = _OWN[name]
+    remedy = f"Start {own['unit']} or {origin['unit']}."
+    if "file" in own:
+        remedy = f"Start {own['unit']} if {own['file']} exists, and otherwise {origin['unit']}."
+    return (
+        f"{name} is not running, but an earlier run found it here. {remedy} "
+        "If you removed the daemon on purpose, delete its entry from /etc/ovn/taken-over.json."
+    )
 
 
 def _refusals(daemons: Mapping[str, Row], result: Row) -> Iterator[str]:
@@ -136,9 +150,10 @@ def _obstacles(name: str, process: Row) -> Iterator[str]:
 
 
 def _moves(daemons: Mapping[str, Row], targets: Mapping[str, Row], record: Row) -> Row:
-    """Return what moves to other units: databases, ovn-northd, and the environment of replace-switch.sh.
+    """Return what moves to other units: databases, ovn-northd, and the environments of the scripts that move them.
 
-    The key `record` tells where the daemons were. An earlier `record` takes precedence.
+    The `record` key tells where the daemons were. An earlier `record` takes precedence. The `adopted` key names the
+    daemons that this run or an earlier one moves.
     """
     moving = {}
     origins = {}
@@ -154,19 +169,38 @@ def _moves(daemons: Mapping[str, Row], targets: Mapping[str, Row], record: Row) 
         northd = {"from": moving["ovn-northd"]["unit"], "to": moving["ovn-northd"]["to"]["unit"]}
     switch = {}
     if moving.keys() >= set(_SWITCH):
-        switch = _replacement(moving["Open_vSwitch"], moving["ovs-vswitchd"], moving["ovn-controller"])
+        switch = _switch_replacement(moving["Open_vSwitch"], moving["ovs-vswitchd"], moving["ovn-controller"])
     is_microovn = any(str(origin["unit"]).startswith("snap.microovn.") for origin in origins.values())
     return {
         "databases": [moving[name] for name in _RAFT if name in moving],
         "northd": northd,
+        "central": _central_replacement(moving),
         "switch": switch,
+        "adopted": list(origins),
         "moved": {name: process["to"]["unit"] for name, process in moving.items()},
         "manager": _MANAGER if is_microovn else "",
         "record": json.dumps(origins),
     }
 
 
-def _replacement(server: Row, switch: Row, controller: Row) -> dict[str, str]:
+def _central_replacement(moving: Mapping[str, Row]) -> dict[str, str]:
+    """Return the environment of replace-central.sh, which is empty if no central daemon moves."""
+    daemons = [moving[name] for name in _CENTRAL if name in moving]
+    if not daemons:
+        return {}
+    environment = {
+        "OLD_UNITS": " ".join(daemon["unit"] or "" for daemon in daemons),
+        "NEW_UNITS": " ".join(daemon["to"]["unit"] for daemon in daemons),
+    }
+    for name, short in (("OVN_Northbound", "NB"), ("OVN_Southbound", "SB")):
+        if name in moving:
+            environment[f"OLD_{short}_SOCKET"] = moving[name]["control"]
+            environment[f"OLD_{short}_FILE"] = moving[name]["file"]
+            environment[f"NEW_{short}_FILE"] = moving[name]["to"]["file"]
+    return environment
+
+
+def _switch_replacement(server: Row, switch: Row, controller: Row) -> dict[str, str]:
     """Return the environment of replace-switch.sh."""
     names = {"DATABASE": server, "SWITCH": switch, "CONTROLLER": controller}
     return {

@@ -12,14 +12,13 @@ import re
 import subprocess
 from pathlib import Path
 
-import yaml
+import pytest
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
 
 SWITCH = (ROOT / "roles/ovn_controller/files/replace-switch.sh").read_text()
-DATABASES = yaml.safe_load((ROOT / "roles/ovn_databases/tasks/adopt.yml").read_text())[0]["ansible.builtin.shell"][
-    "cmd"
-]
+CENTRAL = ROOT / "roles/ovn_databases/files/replace-central.sh"
+AS_ROOT = ("unshare", "--user", "--map-root-user")
 
 
 def switch_script() -> str:
@@ -88,22 +87,42 @@ def test_new_switch_does_not_start(directory: Path) -> None:
     server.stop()
 
 
-def adopt(directory: Path, old: Path, *enter: str) -> subprocess.CompletedProcess[str]:
-    """Move a database as the role does, with substitutes for the programs that stop its server."""
+def adopt(directory: Path, old: Path, *enter: str, fault: str = "") -> subprocess.CompletedProcess[str]:
+    """Move a database, with substitutes for the programs that control its server. Each ends with the `fault` code."""
     (directory / "bin").mkdir()
     for name in ("systemctl", "ovs-appctl"):
-        (directory / "bin" / name).write_text(f'#!/bin/sh\necho {name} "$@"\n')
+        (directory / "bin" / name).write_text(f'#!/bin/sh\necho {name} "$@"\n{fault}\n')
         (directory / "bin" / name).chmod(0o755)
     variables = {
-        "SOCKET": "s",
-        "UNIT": "old.service",
-        "OLD": str(old),
-        "NEW": str(directory / "new.db"),
+        "OLD_UNITS": "old.service",
+        "NEW_UNITS": "new.service",
+        "OLD_NB_SOCKET": "s",
+        "OLD_NB_FILE": str(old),
+        "NEW_NB_FILE": str(directory / "new.db"),
         "PATH": f"{directory}/bin:{os.environ['PATH']}",
     }
     return subprocess.run(
-        [*enter, "sh", "-c", DATABASES], env={**os.environ, **variables}, capture_output=True, text=True, check=False
+        [*enter, "sh", CENTRAL], env={**os.environ, **variables}, capture_output=True, text=True, check=False
     )
+
+
+@pytest.mark.parametrize("step", ["disable -- old", "stop -- old", "enable -- new", "start -- new"])
+def test_failed_step_restarts_the_old_server(directory, step):
+    old = directory / "old.db"
+    old.write_text("rows")
+    done = adopt(directory, old, *AS_ROOT, fault=f'[ "$*" != "{step}.service" ]')
+    assert done.returncode == 1
+    assert done.stdout.splitlines()[-2:] == ["systemctl enable -- old.service", "systemctl start -- old.service"]
+    assert old.read_text() == "rows"
+    assert not (directory / "new.db").exists()
+
+
+def test_new_server_starts_after_a_hangup(directory):
+    old = directory / "old.db"
+    old.write_text("rows")
+    done = adopt(directory, old, *AS_ROOT, fault='kill -HUP "$PPID"')
+    assert done.stdout.splitlines()[-1] == "systemctl start -- new.service"
+    assert (directory / "new.db").read_text() == "rows"
 
 
 def test_file_of_another_user(directory: Path) -> None:
@@ -121,7 +140,7 @@ def test_link_to_another_file(directory: Path) -> None:
     other.write_text("a file of the system")
     old.symlink_to(other)
     before = other.stat().st_ctime_ns
-    done = adopt(directory, old, "unshare", "--user", "--map-root-user")
-    assert done.stdout.splitlines() == ["ovs-appctl --timeout=10 -t s exit", "systemctl disable --now old.service"]
+    done = adopt(directory, old, *AS_ROOT)
+    assert done.stdout.splitlines()[2:4] == ["ovs-appctl --timeout=10 -t s exit", "systemctl stop -- old.service"]
     assert (directory / "new.db").is_symlink()
     assert other.stat().st_ctime_ns == before

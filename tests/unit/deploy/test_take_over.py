@@ -110,7 +110,9 @@ def test_back() -> None:
     assert take_over_plan(site, records)["moves"]["hv1"] == {
         "databases": [],
         "northd": {},
+        "central": {},
         "switch": {},
+        "adopted": ["Open_vSwitch", "ovs-vswitchd", "ovn-controller"],
         "moved": {},
         "manager": "",
         "record": records["hv1"],
@@ -127,6 +129,22 @@ def test_back() -> None:
         "/volumes/openvswitch_db/conf.db",
         "/run/openvswitch",
     )
+
+
+@pytest.mark.parametrize("back", [False, True])
+@pytest.mark.parametrize(
+    ("host", "number", "remedy"),
+    [
+        ("c1", 0, "Start ovn-ovsdb-server-nb.service if /var/lib/ovn/ovnnb_db.db exists, and otherwise kolla-ovn_nb"),
+        ("c1", 2, "Start ovn-northd.service or northd.service."),
+        ("hv1", 1, "Start ovs-vswitchd.service or vswitchd.service."),
+    ],
+)
+def test_recorded_daemon_must_run(host, number, remedy, back):
+    site = kolla()
+    record = take_over_plan(site)["moves"][host]["record"]
+    del site[host]["processes"][number]
+    assert remedy in " ".join(take_over_plan(site, {host: record}, back=back)["refusals"])
 
 
 def test_packages() -> None:

@@ -86,16 +86,27 @@ def keep(run: Run, db: Database, member: dict[str, Any], params: Row, check_mode
         after["election_timer"] = params["election_timer"] if changed else before["election_timer"]
     if params["listeners"] is not None:
         online = member["running"] and not result.get("moved") and served(run, db)
-        current = read_listeners(run, db, online)
-        wanted = listener_rows(params["listeners"])
-        before["listeners"] = [_without_uuid(current[target]) for target in sorted(current)]
-        after["listeners"] = sorted(wanted, key=lambda row: row["target"])
-        operations = listener_operations(current, wanted)
-        if operations:
-            changed = True
-            if not check_mode:
-                write_listeners(run, db, online, operations)
+        listeners = _keep_listeners(run, db, online, params["listeners"], check_mode)
+        before |= listeners["diff"]["before"]
+        after |= listeners["diff"]["after"]
+        changed = changed or listeners["changed"]
     return {**result, "changed": changed, "diff": {"before": before, "after": after}}
+
+
+def prepare(run: Run, db: Database, member: dict[str, Any], params: Row, check_mode: bool) -> dict[str, Any]:
+    """Write the listeners for a server that starts later. A server that runs now belongs to another system."""
+    return {"action": "kept", **_keep_listeners(run, db, False, params["listeners"], check_mode)}
+
+
+def _keep_listeners(run: Run, db: Database, online: bool, listeners: list[Row], check_mode: bool) -> dict[str, Any]:
+    current = read_listeners(run, db, online)
+    wanted = listener_rows(listeners)
+    operations = listener_operations(current, wanted)
+    if operations and not check_mode:
+        write_listeners(run, db, online, operations)
+    before = [_without_uuid(current[target]) for target in sorted(current)]
+    after = sorted(wanted, key=lambda row: row["target"])
+    return {"changed": bool(operations), "diff": {"before": {"listeners": before}, "after": {"listeners": after}}}
 
 
 def _without_uuid(row: Row) -> dict[str, Any]:

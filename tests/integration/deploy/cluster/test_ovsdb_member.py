@@ -155,6 +155,18 @@ def test_listeners_change_without_a_restart(hosts: list[Host]) -> None:
     assert host(listeners=[])["changed"] is False
 
 
+def test_listeners_before_the_database_file(hosts: list[Host]) -> None:
+    other, host = hosts
+    assert host(state="prepared", check=True)["changed"] is True
+    assert host(state="prepared")["changed"] is True
+    assert host(state="prepared")["changed"] is False
+    assert not host.file.exists()
+    other(create=True)
+    other.file.rename(host.file)
+    host.start()
+    wait_for(lambda: host.listens(host.clients), "the server listens")
+
+
 def test_relay(hosts: list[Host]) -> None:
     """A relay has no file of its own, only listeners."""
     source, host = hosts
