@@ -18,7 +18,7 @@ undo() {
     [ -z "$unfinished" ] || {
         systemctl stop ${new_socket:+"$new_socket"} "$NEW_CONTROLLER" "$NEW_SWITCH" "$NEW_DATABASE" || true
         [ -e "$OLD_FILE" ] || mv --no-target-directory "$NEW_FILE" "$OLD_FILE"
-        systemctl enable ${old_socket:+"$old_socket"} "$OLD_DATABASE" "$OLD_SWITCH" "$OLD_CONTROLLER" || true # some cannot be enabled
+        systemctl --quiet enable ${old_socket:+"$old_socket"} "$OLD_DATABASE" "$OLD_SWITCH" "$OLD_CONTROLLER" || true # some cannot be enabled
         systemctl start "$OLD_DATABASE" "$OLD_SWITCH" "$OLD_CONTROLLER" || true
         OVS_RUNDIR="$OLD_RUN" ovs-vsctl --timeout=30 --retry --no-wait remove Open_vSwitch . other_config flow-restore-wait
     }
@@ -30,7 +30,7 @@ restore=$(ovs-vsctl --timeout=30 list-br | grep -x '[[:alnum:]_][[:alnum:]_.-]*'
 
 unfinished=yes
 trap undo EXIT
-systemctl disable ${old_socket:+"$old_socket"} "$OLD_CONTROLLER" "$OLD_SWITCH" "$OLD_DATABASE"
+systemctl --quiet disable ${old_socket:+"$old_socket"} "$OLD_CONTROLLER" "$OLD_SWITCH" "$OLD_DATABASE"
 # Some units remove the flows when they stop, or start a daemon again that has exited.
 ovs-appctl --timeout=30 -t "$OLD_CONTROLLER_SOCKET" exit --restart || true
 systemctl stop "$OLD_CONTROLLER"
@@ -41,7 +41,7 @@ mv --no-target-directory "$OLD_FILE" "$NEW_FILE"
 chown --no-dereference --reference="$(dirname "$NEW_FILE")" "$NEW_FILE"
 
 export OVS_RUNDIR="$NEW_RUN"
-systemctl enable ${new_socket:+"$new_socket"} "$NEW_DATABASE" "$NEW_SWITCH" "$NEW_CONTROLLER" || true
+systemctl --quiet enable ${new_socket:+"$new_socket"} "$NEW_DATABASE" "$NEW_SWITCH" "$NEW_CONTROLLER" || true
 systemctl start "$NEW_DATABASE"
 ovs-vsctl --timeout=30 --retry --no-wait set Open_vSwitch . other_config:flow-restore-wait=true
 for remote in $REMOTES; do

@@ -19,7 +19,9 @@
           db: unix:{{ __ovn_controller_adopted.OLD_RUN }}/db.sock
 
     - name: Replace Open vSwitch and ovn-controller, and keep their flows
-      ansible.builtin.script: replace-switch.sh
+      ansible.builtin.command: # the script module would mix errors into the standard output
+        argv: [sh, -c, "{{ lookup('ansible.builtin.file', 'replace-switch.sh') }}"]
+        expand_argument_vars: false
       environment: "{{ __ovn_controller_adopted }}"
       changed_when: true
 

@@ -41,9 +41,9 @@ move_back() {
 }
 
 undo() {
-    systemctl disable --now -- $NEW_UNITS || true
+    systemctl --quiet disable --now -- $NEW_UNITS || true
     for_each_database move_back
-    systemctl enable -- $OLD_UNITS || true # some cannot be enabled
+    systemctl --quiet enable -- $OLD_UNITS || true # some cannot be enabled
     systemctl start -- $OLD_UNITS
 }
 
@@ -51,10 +51,10 @@ for_each_database check_files
 systemctl daemon-reload
 
 trap undo EXIT
-systemctl disable -- $OLD_UNITS
+systemctl --quiet disable -- $OLD_UNITS
 for_each_database transfer_leadership
 systemctl stop -- $OLD_UNITS
 for_each_database move
-systemctl enable -- $NEW_UNITS
+systemctl --quiet enable -- $NEW_UNITS
 systemctl start -- $NEW_UNITS
 trap - EXIT

@@ -12,7 +12,9 @@
   when: not __ovn_back
 
 - name: Replace the database servers and ovn-northd
-  ansible.builtin.script: replace-central.sh
+  ansible.builtin.command: # the script module would mix errors into the standard output
+    argv: [sh, -c, "{{ lookup('ansible.builtin.file', 'replace-central.sh') }}"]
+    expand_argument_vars: false
   environment: "{{ __ovn_databases_moves.central }}"
   changed_when: true
   when: __ovn_databases_moves.central | length > 0

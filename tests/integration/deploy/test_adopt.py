@@ -106,13 +106,13 @@ def adopt(directory: Path, old: Path, *enter: str, fault: str = "") -> subproces
     )
 
 
-@pytest.mark.parametrize("step", ["disable -- old", "stop -- old", "enable -- new", "start -- new"])
+@pytest.mark.parametrize("step", ["--quiet disable -- old", "stop -- old", "--quiet enable -- new", "start -- new"])
 def test_failed_step_restarts_the_old_server(directory, step):
     old = directory / "old.db"
     old.write_text("rows")
     done = adopt(directory, old, *AS_ROOT, fault=f'[ "$*" != "{step}.service" ]')
     assert done.returncode == 1
-    assert done.stdout.splitlines()[-2:] == ["systemctl enable -- old.service", "systemctl start -- old.service"]
+    assert done.stdout.endswith("systemctl --quiet enable -- old.service\nsystemctl start -- old.service\n")
     assert old.read_text() == "rows"
     assert not (directory / "new.db").exists()
 
