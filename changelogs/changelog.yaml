@@ -20,8 +20,8 @@ releases:
           traffic with deny rules.
         - Manage each Northbound table with its own module, or a whole network as
           one document with ``topology``.
-        - Monitor with Prometheus. An AWX example and an event source for ansible-rulebook
-          are included, but have not run with those products.
+        - Monitor with Prometheus, react to events with ansible-rulebook, and set
+          up AWX from an example project.
         - Move virtual machines into OVN while keeping their VLAN and DHCP server,
           and audit firewall rules before enforcing them.
         - Operate a running site with playbooks for upgrades, backups, cluster members,
