@@ -37,6 +37,8 @@
           ovs-vsctl add-br switch -- set Bridge switch datapath_type=netdev \
             -- add-port switch mgmt0 trunks={{ lab_vlan }} -- add-port switch vlan tag={{ lab_vlan }} -- set Interface vlan type=internal
           ip link set vlan up
+          # An emulated gateway chassis on a busy machine can miss the default of three requests, one per second.
+          sysctl net.ipv4.neigh.vlan.mcast_solicit=120 net.ipv6.neigh.vlan.mcast_solicit=120
           ip address add 192.0.2.254/24 dev vlan
           ip address add 2001:db8::1/64 dev vlan nodad
       changed_when: true

@@ -17,6 +17,7 @@ import time
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
 PATIENCE = 120  # seconds for an expected reply
@@ -158,11 +159,18 @@ def check_answered(connection: Connection) -> None:
     raise UnexpectedResult(f"no connection reached {', '.join(missing)}")
 
 
+def prolong_address_resolution() -> None:
+    """Linux gives up after three seconds, but an emulated chassis on a busy machine can answer later."""
+    for setting in Path("/proc/sys/net").glob("ipv[46]/neigh/*/mcast_solicit"):
+        setting.write_text(str(PATIENCE))
+
+
 def check(connection: Connection) -> bool:
     """Test a connection in its network namespace, which only this thread enters, and print the result."""
     try:
         with open(f"/run/netns/{connection.client}", "rb") as namespace:
             os.setns(namespace, os.CLONE_NEWNET)
+        prolong_address_resolution()
         if connection.dropped:
             check_dropped(connection)
         else:
