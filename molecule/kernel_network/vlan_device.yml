@@ -26,7 +26,10 @@
     - name: Check the health
       ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
       vars:
-        run: {playbook: health, refuses: "mgmt0.{{ lab_vlan }} takes the frames of VLAN {{ lab_vlan }}"}
+        run:
+          playbook: health
+          options: [--extra-vars=ovn_health_timeout=300] # an emulated host can need more than the default minute
+          refuses: mgmt0.{{ lab_vlan }} takes the frames of VLAN {{ lab_vlan }}
       when: inventory_hostname == 'h1'
 
     - name: Delete the device
