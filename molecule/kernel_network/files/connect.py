@@ -64,7 +64,11 @@ class UnexpectedResult(Exception):
 
 
 def exchange_stream(client: socket.socket, request: bytes) -> bytes:
-    client.sendall(request)
+    """Time out only if the stream stalls. With sendall(), the timeout would limit the whole transfer."""
+    unsent = memoryview(request)
+    while unsent:
+        sent = client.send(unsent)
+        unsent = unsent[sent:]
     client.shutdown(socket.SHUT_WR)
     with client.makefile("rb") as stream:
         return stream.read()
