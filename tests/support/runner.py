@@ -11,12 +11,14 @@ import importlib
 import io
 import json
 import re
+import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator, Mapping
 from functools import cache
 from types import ModuleType
 from typing import Any, NoReturn
+from unittest import mock
 
 from ansible.module_utils import basic
 from ansible.module_utils.common import warnings as ansible_warnings
@@ -97,6 +99,18 @@ def _as_on_a_managed_node() -> Iterator[None]:
             internal.is_controller = True
 
 
+class _PopenWithoutFork(subprocess.Popen[Any]):
+    """Start a program without a copy of this process, whose memory can exceed a gigabyte.
+
+    Python needs that copy to call `preexec_fn`. Ansible's `run_command` always passes one, for its `umask` option,
+    which no module of the collection uses.
+    """
+
+    def __init__(self, *arguments: Any, **options: Any) -> None:
+        options.pop("preexec_fn", None)
+        super().__init__(*arguments, **options)
+
+
 @cache
 def _backups() -> tempfile.TemporaryDirectory[str]:
     """Return the directory for the backups of this process, which must not go to the home directory."""
@@ -144,7 +158,12 @@ def run_module(
     ansible_warnings._global_warnings.clear()
     ansible_warnings._global_deprecations.clear()
     output = io.StringIO()
-    with contextlib.redirect_stdout(output), _as_on_a_managed_node(), _generous_default_timeout():
+    with (
+        contextlib.redirect_stdout(output),
+        mock.patch.object(subprocess, "Popen", _PopenWithoutFork),
+        _as_on_a_managed_node(),
+        _generous_default_timeout(),
+    ):
         try:
             module.main()
             code = "no exit"
