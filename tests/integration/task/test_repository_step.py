@@ -26,7 +26,10 @@ from ansible_collections.northbound.ovn.tests.support.repository_runs import Rep
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
-SEEDS = range(int(os.environ.get("REPOSITORY_SEEDS", "2")))
+SEEDS = [
+    pytest.param(seed, marks=() if seed == 0 else pytest.mark.nightly)
+    for seed in range(int(os.environ.get("REPOSITORY_SEEDS", "2")))
+]
 CIDRS = {"blue": "10.1.0.0/24", "green": "198.18.0.0/24", "red": "10.3.0.0/24"}  # green is routed
 
 

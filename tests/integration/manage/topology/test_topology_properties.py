@@ -53,6 +53,7 @@ from hypothesis import strategies as st
 
 pytestmark = pytest.mark.generated
 NOBODY = Ownership()
+COMMON_PLACES = ("logical_switches.ports", "logical_routers.nat", "port_groups.acls", "load_balancers")
 each_place = pytest.mark.parametrize("place", PLACES)
 
 
@@ -197,7 +198,9 @@ def test_pruned_document_equals_a_new_one(bench: Bench, place: str) -> None:
 
 
 @pytest.mark.slow
-@each_place
+@pytest.mark.parametrize(
+    "place", [pytest.param(place, marks=() if place in COMMON_PLACES else pytest.mark.nightly) for place in PLACES]
+)
 def test_exact_document_and_backup_give_the_old_network(bench: Bench, directory: Path, place: str) -> None:
     db, seen = bench.db, Counter[bool]()
     if not has(place, db.schema):
