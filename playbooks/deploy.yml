@@ -312,12 +312,6 @@
         - name: Set up Open vSwitch and ovn-controller
           ansible.builtin.import_role:
             name: northbound.ovn.ovn_controller
-
-        - name: Prepare the chassis to encrypt their tunnels
-          ansible.builtin.include_role:
-            name: northbound.ovn.ovn_ipsec
-          when: ovn_ipsec | default(0) | bool and ovn_controller_state | default('present') == 'present'
-          tags: [always] # the role's own tags select its steps
       rescue: *incomplete
   post_tasks:
     - name: Record that the roles have completed
@@ -343,6 +337,7 @@
 - name: Connect the hardware VTEPs
   hosts: "{{ groups['ovn_vtep'] | default([]) }}"
   strategy: ansible.builtin.linear
+  vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
   tasks:
@@ -391,32 +386,15 @@
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
-  vars_files: [vars/hosts.yml, vars/databases.yml]
-  vars:
-    __ovn_unprepared: >-
-      {{ groups['ovn_chassis'] | default([]) | map('extract', hostvars) | rejectattr('__ovn_ipsec_tunnels', 'defined') | map(attribute='inventory_hostname')
-         if ovn_ipsec | default(0) | bool else [] }}
-  module_defaults:
-    group/northbound.ovn.nb: "{{ __ovn_names_northbound }}"
+  vars_files: [vars/hosts.yml]
   tasks:
     - name: Encrypt the tunnels
       block:
         - name: Encrypt the tunnels, or stop encrypting them
-          northbound.ovn.nb_global:
-            ipsec: "{{ ovn_ipsec | bool }}"
-            # In UDP, which firewalls and load balancing in the underlay handle like other traffic. OVN 22.03 and Open vSwitch 2.17 ignore the option.
-            options: "{{ {'ipsec_forceencaps': true} if ovn_ipsec | bool else omit }}"
-          run_once: true
-          when:
-            - ovn_ipsec is defined
-            - __ovn_unprepared | length == 0
-            - not (ansible_check_mode and __ovn_packages_installed | default({}) is changed)
-
-        - name: Note the chassis that cannot encrypt their tunnels
-          ansible.builtin.set_fact:
-            __ovn_ipsec_unprepared: "{{ __ovn_unprepared }}"
-          run_once: true
-          when: __ovn_unprepared | length > 0
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_ipsec
+            tasks_from: encryption
+          when: ovn_ipsec is defined
       rescue: *incomplete
 
 # The timers make their first backups up to a day later. A run that has nothing else to do makes none.
@@ -495,7 +473,11 @@
           chassis: "{{ __ovn_chassis_differing }}"
           gateways: >-
             {{ __ovn_chassis_differing.chassis | default([]) | map('extract', hostvars, '__ovn_deploy_gateways') | select('defined') | first | default({}) }}
-          without_ipsec: "{{ __ovn_ipsec_unprepared | default([]) }}"
+          without_ipsec: "{{ __ovn_ipsec_report.unprepared | default([]) }}"
+          certificates: >-
+            {{ ansible_play_hosts | map('extract', hostvars, '__ovn_pki_found') | select('defined') if __ovn_central_result.first | default(false) else [] }}
+          renews_certificates: "{{ ovn_pki_mode | default('authority') == 'authority' }}"
+          renew_days: "{{ ovn_pki_renew_days | default(30) }}"
           has_copied_ca: "{{ groups['ovn_central'] | map('extract', hostvars) | map(attribute='__ovn_pki_copied.changed', default=false) is any }}"
           is_check: "{{ ansible_check_mode }}"
           has_all_steps: "{{ 'all' in ansible_run_tags or __ovn_central_plans | length > 0 }}"

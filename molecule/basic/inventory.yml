@@ -1,20 +1,30 @@
 ---
-# Debian 13 (OVN 25.03): one central host, TLS, RBAC, Geneve.
+# Debian 13 (OVN 25.03): one central host, TLS, RBAC, Geneve. The groups are those of examples/roles, whose playbook deploys the hosts.
 all:
   vars:
     lab_prefix: ovn-basic
     lab_suite: trixie
     lab_net: "10.190"
 
-ovn_central:
+    ovn_pki_days: 3650
+    ovn_pki_ca_days: 7300
+    ovn_pki_ca_copies: true
+
+controllers:
   hosts:
     c1: {ansible_host: "{{ lab_prefix }}-c1"}
-ovn_chassis:
+hypervisors:
   hosts:
     h1: {ansible_host: "{{ lab_prefix }}-h1"}
     h2: {ansible_host: "{{ lab_prefix }}-h2"}
+ovn_central:
+  children:
+    controllers:
+ovn_chassis:
+  children:
+    hypervisors:
 
 lab:
   vars:
-    lab_verify: [network, tunnel, guard]
+    lab_verify: [network, tunnel, guard, like_deploy]
     lab_verify_chassis: []

@@ -33,7 +33,7 @@
       environment: "{{ lab_release_environment }}"
       changed_when: true
       loop:
-        - {playbook: northbound.ovn.deploy}
+        - {playbook: "{{ lab_roles_playbook if lab_roles_only else 'northbound.ovn.deploy' }}"}
         - {playbook: "{{ playbook_dir }}/stored.yml"}
         - {playbook: northbound.ovn.backup, options: ["--extra-vars=ovn_backup_fetch={{ lab_release_backups }}"]}
       loop_control:

@@ -1,4 +1,7 @@
 ---
+- name: Update a site that the roles alone have deployed
+  ansible.builtin.import_playbook: roles_only.yml
+
 - name: Verify that deploy takes over a site of an earlier release, without an interruption or a changed row
   hosts: ovn_central[0]
   gather_facts: false

@@ -4,7 +4,7 @@
 # Whether the comparison covers all settings of the host. Otherwise only the roles can tell, or have a message for it.
 __ovn_central_covered: >-
   {{ ovn_databases_mode in ['raft', 'standalone'] and ovn_databases_state == 'present' and ovn_northd_state == 'present'
-     and ovn_firewall_refuse in ['chassis', 'unlisted', 'nobody'] and ovn_databases_tls | bool == __ovn_names_tls
+     and ovn_databases_tls | bool == __ovn_names_tls
      and (not __ovn_names_tls or __ovn_central_certified) }}
 __ovn_central_certified: >-
   {{ __ovn_pki_problems | length == 0 and (ovn_pki_mode == 'provided' or (__ovn_central_restricted | length > 0 and __ovn_pki_restricted is not changed)) }}

@@ -26,7 +26,11 @@ __ovn_sets_ipsec: >-
      or groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | selectattr('ovn_ipsec', 'defined') | list | length > 0 }}
 
 __ovn_has_ca_copies: >-
-  {{ groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | map(attribute='ovn_pki_ca_copies', default=false) | map('bool') is any }}
+  {{ ovn_pki_ca_copies | default(false) | bool
+     or groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | map(attribute='ovn_pki_ca_copies', default=false) | map('bool') is any }}
 
 # The end of a pattern that excludes the hosts of tasks/unreachable.yml.
 __ovn_not_unreachable: "{{ ':!ovn_unreachable' if 'ovn_unreachable' in groups else '' }}"
+
+# The roles leave the steps that concern other hosts to the plays of the playbook, which also cover hosts whose roles are skipped.
+__ovn_has_site_plays: true

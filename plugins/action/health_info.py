@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import zlib
-from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
@@ -18,23 +17,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_inter
     TimeLimitedAction,
     play_id,
 )
-
-
-class _Settings(Mapping[str, Any]):
-    """The variables of a task, each evaluated when it is read. Unlike `hostvars`, they include those of the play."""
-
-    def __init__(self, variables: Mapping[str, Any], evaluate: Callable[[Any], Any]) -> None:
-        self._variables = variables
-        self._evaluate = evaluate
-
-    def __getitem__(self, name: str) -> Any:
-        return self._evaluate(self._variables[name])
-
-    def __iter__(self) -> Iterator[str]:
-        return iter(self._variables)
-
-    def __len__(self) -> int:
-        return len(self._variables)
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import TaskSettings
 
 
 class ActionModule(TimeLimitedAction):
@@ -48,7 +31,7 @@ class ActionModule(TimeLimitedAction):
             return dict(self._execute_module(task_vars=variables))
         number = zlib.crc32(play_id(self).encode())
         rounds = HostRounds(
-            variables, _Settings(variables, self._templar.template), self._task.args["durations"], number
+            variables, TaskSettings(variables, self._templar.template), self._task.args["durations"], number
         )
         try:
             wanted = rounds.observations(self._task.args["round"])

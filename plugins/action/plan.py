@@ -11,12 +11,14 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import FILES, plan
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.screen import is_read_by_people
 
 SPEC = {
     "name": {"type": "str", "required": True, "choices": list(FILES)},
     "reported": {"type": "dict", "default": {}},
     "given": {"type": "dict", "default": {}},
+    "with_play": {"type": "bool", "default": False},
     "refuse": {"type": "bool", "default": True},
     "refusal": {"type": "str", "default": "Nothing was changed."},
 }
@@ -32,8 +34,19 @@ def extract(variables: Mapping[str, Any], path: str) -> Any:
     return value
 
 
+def collect(variables: Mapping[str, Any], paths: Mapping[str, str]) -> dict[str, dict[str, Any]]:
+    """Return the value of each path on every host of the play."""
+    if not paths:  # reading the variables of all hosts is slow
+        return {}
+    hosts = {host: variables["hostvars"][host] for host in variables["ansible_play_hosts"]}
+    reported = {}
+    for argument, path in paths.items():
+        reported[argument] = {host: extract(host_variables, path) for host, host_variables in hosts.items()}
+    return reported
+
+
 class ActionModule(ActionBase):
-    """What Ansible loads."""
+    """Runs the plan on the control node."""
 
     _requires_connection = False
 
@@ -42,11 +55,10 @@ class ActionModule(ActionBase):
         result: dict[str, Any] = super().run(tmp, task_vars)
         _validation, options = self.validate_argument_spec(SPEC)
         variables = task_vars or {}
-        hosts = {host: variables["hostvars"][host] for host in variables["ansible_play_hosts"]}
-        reported = {}
-        for argument, path in options["reported"].items():
-            reported[argument] = {host: extract(host_variables, path) for host, host_variables in hosts.items()}
-        planned = plan(options["name"], **reported, **options["given"])
+        arguments = {**collect(variables, options["reported"]), **options["given"]}
+        if options["with_play"]:
+            arguments["play"] = Play.of_task(self, variables)
+        planned = plan(options["name"], **arguments)
         if planned.get("notes") and is_read_by_people() and not self._task.no_log:
             # at once, since each call passes a queue between processes
             self._display.display("\n".join("  " + " ".join(note.splitlines()) for note in planned["notes"]))

@@ -119,6 +119,10 @@ unguarded:
   description: Whether the kernel lacks the rules that M(northbound.ovn.port_guard) has stored on this host.
   returned: success
   type: bool
+has_filter:
+  description: Whether M(northbound.ovn.port_guard) has stored rules on this host.
+  returned: success
+  type: bool
 system_id:
   description: Name of the chassis; V(null) on a host without Open vSwitch.
   returned: success

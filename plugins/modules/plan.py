@@ -33,6 +33,10 @@ options:
     description: Other arguments of the plan.
     type: dict
     default: {}
+  with_play:
+    description: Whether the plan gets the host's groups, variables and play. Such a task runs for each host.
+    type: bool
+    default: false
   refuse:
     description: Whether the task fails if the plan has refusals.
     type: bool

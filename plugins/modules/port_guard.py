@@ -52,6 +52,14 @@ options:
       table and the file.
     type: bool
     default: false
+  keep_admitted:
+    description: Only add rules, so that every host that the earlier rules admit keeps its access. Overrides O(prune).
+    type: bool
+    default: false
+  create:
+    description: Whether a host without rules gets them. With V(false), such a host stays as it is.
+    type: bool
+    default: true
 extends_documentation_fragment:
   - northbound.ovn._attributes
 seealso:
@@ -111,6 +119,12 @@ refused:
   type: list
   elements: str
   sample: [192.0.2.21 at 6641]
+kept:
+  description: Addresses and networks that stay admitted only because of O(keep_admitted).
+  returned: success
+  type: list
+  elements: str
+  sample: [192.0.2.22]
 spared:
   description: Connected hosts that no option contains, at ports that stay open to others for this reason.
   returned: success
@@ -133,6 +147,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.gu
     Guard,
     extended,
     loaded,
+    needlessly_admitted,
     parse,
     peers,
     render,
@@ -140,6 +155,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.gu
     strangers,
     turned_away,
     wanted,
+    with_admitted,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
@@ -168,7 +184,13 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
     before = stored(FILE)
     earlier = parse(before)
     after = wanted(module.params["ports"], module.params["refused"])
-    if not module.params["prune"]:
+    kept: set[str] = set()
+    if not before and not module.params["create"]:
+        after = earlier
+    elif module.params["keep_admitted"]:
+        kept = needlessly_admitted(earlier, after)
+        after = with_admitted(earlier, after)
+    elif not module.params["prune"]:
         after = extended(earlier, after)
     refused, spared = check_connections(module, earlier, after)
 
@@ -179,6 +201,7 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
         "added": [],
         "removed": [],
         "refused": [],
+        "kept": sorted(kept),
         "spared": spared,
     }
     nft = module.get_bin_path("nft")
@@ -224,6 +247,8 @@ def main() -> None:
             "ports": {"type": "list", "elements": "dict", "required": True, "options": port},
             "refused": {"type": "list", "elements": "str", "default": []},
             "prune": {"type": "bool", "default": False},
+            "keep_admitted": {"type": "bool", "default": False},
+            "create": {"type": "bool", "default": True},
         },
         supports_check_mode=True,
     )

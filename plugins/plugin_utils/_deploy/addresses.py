@@ -11,6 +11,9 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 
+# Other hosts connect to the hosts of these groups.
+SERVER_GROUPS = ("ovn_central", "ovn_interconnect", "ovn_sb_relay")
+
 
 def default_address(variables: Mapping[str, Any]) -> str:
     """Return the address of the default route, or an empty string.

@@ -68,6 +68,11 @@ def central_differences(
     }
 
 
+def lost_databases(found: Found, mode: str) -> dict[str, Any]:
+    """Refuse to replace lost databases with empty ones. The ovn_databases role calls this without `deploy`."""
+    return {"refusals": list(_lost(found, mode))}
+
+
 def _may_differ(found: Found) -> bool:
     """Return whether a central host differs in more than its firewall, or could not be compared."""
     if any(result["differences"] is None for result in found.values()):

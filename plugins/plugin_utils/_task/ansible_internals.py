@@ -37,6 +37,11 @@ def play_id(action: ActionBase) -> str:
     return str(action._task.get_play()._uuid)
 
 
+def play_strategy(action: ActionBase) -> str:
+    """Return the name of the play's strategy, without its collection."""
+    return str(action._task.get_play().strategy).rpartition(".")[2]
+
+
 def render_template(action: ActionBase, text: str, variables: Mapping[str, Any], directories: Sequence[str]) -> str:
     """Render a trusted template. The `template` lookup would copy all variables deeply, for each host."""
     available = {"ansible_managed": "Ansible managed", **action._templar.available_variables, **variables}

@@ -17,6 +17,8 @@ from .plan import FILES
 _PLUGINS = "ansible_collections.northbound.ovn.plugins"
 # The plans that several tasks of each deployment use.
 _PLANS = (
+    "missing_facts",
+    "role_checks",
     "pki_requirements",
     "pki_problems",
     "cluster_plan",

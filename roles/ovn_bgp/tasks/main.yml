@@ -1,9 +1,10 @@
 ---
-- name: Check the passwords and the interface
-  ansible.builtin.assert:
-    that: __ovn_bgp_complaints | length == 0
-    fail_msg: "No BGP session was changed.\n{{ __ovn_bgp_complaints | join('\n') }}"
-    quiet: true
+- name: Check the groups, the passwords and the interface
+  northbound.ovn.plan:
+    name: role_checks
+    with_play: true
+    given: {role: ovn_bgp, complaints: __ovn_bgp_complaints}
+    refusal: No BGP session was changed.
   when: ovn_bgp_state == 'present'
   tags: [ovn_bgp_preflight, always]
 

@@ -10,6 +10,16 @@
 - name: Deploy the chassis
   when: ovn_controller_state == 'present'
   block:
+    - name: Block the chassis at the database ports
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_firewall
+        tasks_from: block_chassis
+        apply:
+          tags: [ovn_controller_configure]
+      vars: {__ovn_firewall_own_remotes: "{{ ovn_controller_sb_remotes }}"}
+      when: __ovn_names_does_site_steps and 'ovn_chassis' in group_names
+      tags: [ovn_controller_configure]
+
     - name: Install the packages
       ansible.builtin.import_tasks: install.yml
       when: ovn_controller_manage_packages | bool
@@ -27,6 +37,13 @@
       ansible.builtin.import_tasks: verify.yml
       when: not ansible_check_mode
       tags: [ovn_controller_verify]
+
+    - name: Encrypt the tunnels, or stop encrypting them
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_ipsec
+        tasks_from: "{{ ovn_ipsec | bool | ternary('main', 'encryption') }}"
+      when: ovn_ipsec is defined and (ovn_ipsec | bool or __ovn_names_does_site_steps)
+      tags: [always] # the role's own tags select its steps
 
 - name: Remove the chassis
   ansible.builtin.include_tasks: absent.yml

@@ -5,7 +5,7 @@ ovn_databases_mode: raft
 # With active-backup, the address of the active host, to which all clients connect.
 ovn_databases_virtual_address: ""
 
-# The host's Raft address, and the addresses on which its servers listen for clients.
+# The host's address, and the addresses on which its servers listen for clients.
 ovn_databases_address: "{{ [inventory_hostname] | northbound.ovn.host_addresses(hostvars) | first }}"
 ovn_databases_listen_addresses: ["{{ ovn_databases_virtual_address if ovn_databases_mode == 'active-backup' else ovn_databases_address }}"]
 

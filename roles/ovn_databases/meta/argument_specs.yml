@@ -35,9 +35,10 @@ argument_specs:
         default: present
       ovn_databases_address:
         description:
-          - The address that the other members use to reach this host. It must be configured on the host. Write an IPv6 address without brackets.
+          - The default for O(ovn_databases_listen_addresses). It must be configured on the host. Write an IPv6 address without brackets.
           - Defaults to C(ovn_address) if set, otherwise to the address of the default route's interface.
-          - To change a member's address, remove the member and add it again.
+          - Raft members and the other roles always connect to that default, so set C(ovn_address) in the inventory instead. The role refuses to create a
+            cluster if the two differ. To change a member's address, remove the member and add it again.
         type: str
       ovn_databases_listen_addresses:
         description:

@@ -8,8 +8,9 @@
   check_mode: false
   when: __ovn_databases_pair
 
-- name: Check the variables of the role ovn_databases
-  ansible.builtin.assert:
-    that: __ovn_databases_complaints | length == 0
-    fail_msg: "No database was changed.\n{{ __ovn_databases_complaints | join('\n') }}"
-    quiet: true
+- name: Check the database groups and variables
+  northbound.ovn.plan:
+    name: role_checks
+    with_play: true
+    given: {role: ovn_databases, complaints: __ovn_databases_complaints, group: "{{ __ovn_databases_group }}"}
+    refusal: No database was changed.

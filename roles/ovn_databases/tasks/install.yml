@@ -5,6 +5,7 @@
     tasks_from: restrict
   vars:
     ovn_pki_ca_cert: "{{ ovn_databases_ca_cert }}"
+    ovn_pki_certificate: "{{ ovn_databases_certificate }}"
   when: ovn_databases_tls | bool
 
 # Our unit does not start without the file of the listeners. Until configure.yml changes them, clients connect as before.

@@ -7,6 +7,16 @@
   when: not __ovn_databases_planned | default(false)
   tags: [ovn_databases_preflight, always]
 
+- name: Filter the database ports
+  ansible.builtin.include_role:
+    name: northbound.ovn.ovn_firewall
+    tasks_from: protect_databases
+    apply:
+      tags: [ovn_databases_install]
+  vars: {__ovn_firewall_is_new_site: "{{ __ovn_databases_plan.is_new_site }}"}
+  when: __ovn_names_does_site_steps
+  tags: [ovn_databases_install]
+
 - name: Install the database servers
   ansible.builtin.import_tasks: install.yml
   tags: [ovn_databases_install]

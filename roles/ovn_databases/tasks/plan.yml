@@ -26,7 +26,18 @@
       mode: "{{ ovn_databases_mode }}"
       drops_tls_unasked: "{{ not ovn_databases_tls | bool and not ovn_databases_drop_tls | bool }}"
       again: "{{ __ovn_databases_sources is defined or __ovn_databases_managed }}"
+      in_batches: "{{ __ovn_databases_in_batches }}"
     refuse: "{{ __ovn_databases_refuse | default(true) }}"
     refusal: No database was changed.
   register: __ovn_databases_plan
   run_once: true
+
+- name: Check the databases that would be created empty
+  ansible.builtin.include_tasks:
+    file: empty.yml
+    apply:
+      tags: [always]
+  when:
+    - __ovn_databases_plan.creates_empty
+    - __ovn_databases_group == 'ovn_central'
+    - __ovn_databases_sources is undefined

@@ -19,7 +19,8 @@
       members: "{{ __ovn_databases_addresses }}"
       mode: "{{ ovn_databases_mode }}"
       election_timer: "{{ ovn_databases_election_timer }}"
-    refusal: The database servers do not work as they should.
+    refusal: >-
+      The database servers do not work as they should.{{ ' To add a member, remove serial from this play.' if __ovn_databases_in_batches else '' }}
 
 - name: Verify the certificates that the database servers present
   northbound.ovn.tls_info:

@@ -107,6 +107,9 @@ __ovn_databases_leaving: >-
 __ovn_databases_members: "{{ groups[__ovn_databases_group] | default([]) | reject('in', __ovn_databases_leaving) | list }}"
 __ovn_databases_reached: "{{ groups[__ovn_databases_group] | default([]) | select('in', ansible_play_hosts) | list }}"
 
+# Whether `serial` leaves hosts of the group to another batch.
+__ovn_databases_in_batches: "{{ __ovn_databases_reached | difference(ansible_play_batch) | length > 0 }}"
+
 # The wanted Raft addresses, by database and host.
 __ovn_databases_addresses: >-
   {{ __ovn_databases_databases | northbound.ovn.plan('raft_addresses', __ovn_databases_members, hostvars, tls=ovn_databases_tls | bool) }}
@@ -124,9 +127,6 @@ __ovn_databases_resources: "{{ lookup('ansible.builtin.template', 'pacemaker.xml
 # Messages about wrong variables.
 __ovn_databases_complaints: "{{ __ovn_databases_rules | rejectattr('holds') | map(attribute='message') | list }}"
 __ovn_databases_rules:
-  - holds: "{{ inventory_hostname in groups[__ovn_databases_group] | default([]) }}"
-    message: >-
-      {{ inventory_hostname }} is not in the group {{ __ovn_databases_group }}, whose hosts have the databases. Add it to the group.
   - holds: "{{ ovn_databases_tls | bool or not ovn_databases_rbac | bool }}"
     message: >-
       ovn_databases_rbac is true, but ovn_databases_tls is false. Clients without a certificate have no name, so every write
@@ -145,6 +145,10 @@ __ovn_databases_rules:
     message: >-
       {{ inventory_hostname }} is not in a running Pacemaker cluster. Create a cluster of both hosts first, as docs/integrations/other-platforms.md
       in the directory of the collection shows.
+  - holds: "{{ not __ovn_databases_pair or not __ovn_databases_in_batches }}"
+    message: "serial: with ovn_databases_mode active-backup, both hosts must run together. Remove serial from this play."
+  - holds: "{{ ovn_firewall_refuse | default('chassis') in ['chassis', 'unlisted', 'nobody'] }}"
+    message: ovn_firewall_refuse is '{{ ovn_firewall_refuse | default('') }}', but must be one of chassis, unlisted and nobody.
   - holds: "{{ ovn_databases_listen_addresses | length > 0 }}"
     message: >-
       ovn_databases_listen_addresses is empty, so no client could reach the databases. Add at least one address of the host.

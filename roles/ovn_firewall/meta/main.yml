@@ -12,4 +12,5 @@ galaxy_info:
     - name: EL
       versions: ["9"]
   galaxy_tags: [networking, ovn, firewall]
-dependencies: []
+dependencies:
+  - role: northbound.ovn.ovn_names

@@ -22,6 +22,7 @@
     ports: "{{ __ovn_firewall_shared | northbound.ovn.plan('host_rules', group_names) }}"
     refused: "{{ __ovn_firewall_shared.refused }}"
     prune: "{{ __ovn_firewall_shared.unknown | length == 0 }}"
+    keep_admitted: "{{ __ovn_firewall_only_adds and __ovn_firewall_refuses }}"
   vars:
     __ovn_firewall_shared: "{{ hostvars[__ovn_firewall_first_server]['__ovn_firewall_access'] if __ovn_firewall_refuses else __ovn_firewall_free_access }}"
   register: __ovn_firewall_guard

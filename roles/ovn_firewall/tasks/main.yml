@@ -1,4 +1,8 @@
 ---
+- name: Check the firewall groups and variables
+  ansible.builtin.import_tasks: preflight.yml
+  tags: [ovn_firewall_preflight, always]
+
 - name: Open the ports, or find closed ones
   ansible.builtin.import_tasks: configure.yml
   tags: [ovn_firewall_configure]

@@ -13,9 +13,21 @@ __ovn_firewall_list:
         - {name: northbound-ovn-guard.service, running: null} # loads the rules when the host starts
 
 # The hosts with databases, and whether this host guards their ports.
-__ovn_firewall_servers: "{{ groups['ovn_central'] + groups['ovn_interconnect'] | default([]) }}"
+__ovn_firewall_servers: "{{ groups['ovn_central'] | default([]) + groups['ovn_interconnect'] | default([]) }}"
 __ovn_firewall_first_server: "{{ ansible_play_batch | select('in', __ovn_firewall_servers) | first }}"
 __ovn_firewall_refuses: "{{ inventory_hostname in __ovn_firewall_servers and ovn_firewall_refuse != 'nobody' }}"
+
+# Other roles only add rules: they cannot see the parameters with which a play may call this role.
+__ovn_firewall_only_adds: false
+
+# For protect_databases.yml: whether the site is new or has a filter, and the admitted hosts whose addresses no play has read.
+__ovn_firewall_protects: >-
+  {{ __ovn_firewall_is_new_site | bool
+     or ansible_play_hosts | map('extract', hostvars, ['__ovn_firewall_stored', 'stat', 'exists']) | select('defined') is any }}
+__ovn_firewall_admitted_without_facts: >-
+  {{ (__ovn_firewall_servers + groups['ovn_sb_relay'] | default([]) + groups['ovn_clients'] | default([])) | unique
+     | reject('in', groups['ovn_unreachable'] | default([])) | map('extract', hostvars) | rejectattr('ansible_facts.all_ipv4_addresses', 'defined')
+     | map(attribute='inventory_hostname') }}
 
 # The ports of OVN's daemons: to which hosts, and from whom. docs/guides/deploy.md has the same table.
 __ovn_firewall_ports:
@@ -48,13 +60,13 @@ __ovn_firewall_sources: {chassis: "{{ ovn_firewall_chassis }}", clients: "{{ ovn
 
 # The switches that reach BIRD or FRR and its BFD on this host, and the tunnels of EVPN.
 __ovn_firewall_neighbors: >-
-  {{ ovn_bgp_neighbors | default([]) | map(attribute='address') | list if [inventory_hostname] | northbound.ovn.plan('bgp_hosts', hostvars) else [] }}
+  {{ ovn_bgp_neighbors | default([]) | map(attribute='address') | list if __ovn_firewall_speaks_bgp else [] }}
+__ovn_firewall_speaks_bgp: "{{ ovn_bgp_as | default(0) is truthy and (ovn_bgp_evpn | default({}) is truthy or ovn_controller_gateway | default(0) | bool) }}"
 
 # Who may reach the databases. This reads the addresses of all hosts, so tasks store it in __ovn_firewall_access.
 __ovn_firewall_current_access: >-
   {{ __ovn_firewall_ports | northbound.ovn.plan('guarded_ports', groups, hostvars, __ovn_firewall_sources, unlisted=ovn_firewall_refuse == 'unlisted') }}
 __ovn_firewall_free_access: {refused: [], unknown: []}
 
-# The guarded ports of a host.
-__ovn_firewall_host: "{{ inventory_hostname }}"
-__ovn_firewall_guarded: "{{ __ovn_firewall_access | northbound.ovn.plan('host_rules', hostvars[__ovn_firewall_host].group_names) }}"
+# The guarded ports of this host.
+__ovn_firewall_guarded: "{{ __ovn_firewall_access | northbound.ovn.plan('host_rules', group_names) }}"

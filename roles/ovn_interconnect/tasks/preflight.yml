@@ -1,6 +1,7 @@
 ---
-- name: Check the variables of the role ovn_interconnect
-  ansible.builtin.assert:
-    that: __ovn_interconnect_complaints | length == 0
-    fail_msg: "Nothing was changed.\n{{ __ovn_interconnect_complaints | join('\n') }}"
-    quiet: true
+- name: Check the interconnection groups and variables
+  northbound.ovn.plan:
+    name: role_checks
+    with_play: true
+    given: {role: ovn_interconnect, complaints: __ovn_interconnect_complaints}
+    refusal: Nothing was changed.

@@ -10,4 +10,5 @@ galaxy_info:
     - name: Ubuntu
       versions: [jammy, noble]
   galaxy_tags: [networking, ovn, ipsec]
-dependencies: []
+dependencies:
+  - role: northbound.ovn.ovn_names

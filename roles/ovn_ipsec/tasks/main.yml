@@ -1,4 +1,8 @@
 ---
+- name: Check the IPsec groups and variables
+  ansible.builtin.import_tasks: preflight.yml
+  tags: [ovn_ipsec_preflight, always]
+
 - name: Install the packages
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
@@ -19,3 +23,7 @@
   ansible.builtin.import_tasks: verify.yml
   when: not ansible_check_mode
   tags: [ovn_ipsec_verify]
+
+- name: Encrypt the tunnels, or stop encrypting them
+  ansible.builtin.include_tasks: encryption.yml
+  when: __ovn_names_does_site_steps and ovn_ipsec is defined

@@ -26,3 +26,10 @@ __ovn_ipsec_files:
   private_key: /etc/ipsec.d/ovn/key.pem
   certificate: /etc/ipsec.d/ovn/cert.pem
   ca_cert: /etc/ipsec.d/cacerts/ovn.pem
+
+# The hosts that can change the encryption, and the chassis that this run has not prepared for it. Without the ovn_chassis group, the chassis are unknown.
+__ovn_ipsec_writers: >-
+  {{ groups['ovn_central'] | default([]) | reject('in', groups['ovn_unreachable'] | default([])) if groups['ovn_chassis'] | default([]) else [] }}
+__ovn_ipsec_unprepared: >-
+  {{ groups['ovn_chassis'] | default([]) | map('extract', hostvars) | rejectattr('__ovn_ipsec_tunnels', 'defined') | map(attribute='inventory_hostname')
+     if ovn_ipsec | bool else [] }}

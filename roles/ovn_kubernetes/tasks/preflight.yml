@@ -1,7 +1,8 @@
 ---
-- name: Check the variables of the role ovn_kubernetes
-  ansible.builtin.assert:
-    that: __ovn_kubernetes_complaints | length == 0
-    fail_msg: "{{ __ovn_kubernetes_complaints | join('\n') }}"
-    quiet: true
+- name: Check the Kubernetes network groups and variables
+  northbound.ovn.plan:
+    name: role_checks
+    with_play: true
+    given: {role: ovn_kubernetes, complaints: __ovn_kubernetes_complaints}
+    refusal: The Kubernetes network was not changed.
   when: __ovn_kubernetes_present

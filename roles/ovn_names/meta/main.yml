@@ -1,5 +1,5 @@
 ---
-# Other roles depend on this one, which has no tasks, for its variables.
+# Other roles depend on this one, for its variables and for the facts that it gathers.
 galaxy_info:
   author: The northbound.ovn authors
   description: Names in each distribution, and connections to the databases (used by the other roles)

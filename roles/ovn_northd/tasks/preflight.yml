@@ -1,6 +1,7 @@
 ---
-- name: Check the variables of the role ovn_northd
-  ansible.builtin.assert:
-    that: __ovn_northd_complaints | length == 0
-    fail_msg: "{{ __ovn_northd_complaints | join('\n') }}"
-    quiet: true
+- name: Check the ovn-northd groups and variables
+  northbound.ovn.plan:
+    name: role_checks
+    with_play: true
+    given: {role: ovn_northd, complaints: __ovn_northd_complaints}
+    refusal: ovn-northd was not changed.

@@ -44,4 +44,4 @@
       {{ __ovn_northd_states_now | join(', ') }}. Check that all of them use the same Southbound.
     quiet: true
   run_once: true
-  when: groups['ovn_central'] | reject('in', __ovn_northd_reached) | list | length == 0
+  when: __ovn_northd_reached | length > 0 and __ovn_northd_reached == groups['ovn_central']

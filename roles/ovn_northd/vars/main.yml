@@ -38,7 +38,7 @@ __ovn_northd_tls_options:
 
 __ovn_northd_needs_test_programs: "{{ ovn_northd_test_programs | bool and ovn_northd_state == 'present' and 'ovn_chassis' not in group_names }}"
 
-__ovn_northd_reached: "{{ groups['ovn_central'] | default([]) | select('in', ansible_play_hosts) | list }}"
+__ovn_northd_reached: "{{ groups['ovn_central'] | default([]) | select('in', ansible_play_batch) | list }}"
 # The states of ovn-northd on the hosts that this run reaches: the second reading, or the first if there was only one.
 __ovn_northd_states_now: >-
   {{ __ovn_northd_reached | map('extract', hostvars, ['__ovn_northd_later', 'stdout']) | select('defined')

@@ -24,6 +24,32 @@
     - not ansible_check_mode
     - __ovn_pki_authorities | length == 0
 
+- name: Block the chassis at the database ports
+  ansible.builtin.include_role:
+    name: northbound.ovn.ovn_firewall
+    tasks_from: block_chassis
+    apply:
+      tags: [ovn_pki_configure]
+  when:
+    - __ovn_pki_does_site_steps
+    - "'ovn_chassis' in group_names or 'ovn_vtep' in group_names"
+
 - name: Issue the host certificate
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/certificate.yml"
   when: not ansible_check_mode
+
+# The ovn_databases role writes this file too, but cannot find a CA whose location is set only for this role.
+- name: Write the CA certificate that refuses chassis
+  ansible.builtin.include_tasks: restrict.yml
+  vars: {ovn_databases_ca_cert: "{{ ovn_pki_ca_cert }}"}
+  when:
+    - __ovn_pki_does_site_steps and not ansible_check_mode
+    - inventory_hostname in __ovn_pki_members
+
+- name: Show when the certificates expire
+  northbound.ovn.plan:
+    name: certificate_expiry
+    reported: {found: __ovn_pki_found}
+    given: {renew_days: "{{ ovn_pki_renew_days }}"}
+  run_once: true
+  when: __ovn_pki_does_site_steps and not ansible_check_mode

@@ -17,6 +17,18 @@
     - __ovn_pki_found.problems | length > 0
   tags: [ovn_pki_configure]
 
+- name: Copy the CA to the central hosts
+  ansible.builtin.include_tasks:
+    file: copy_ca.yml
+    apply:
+      tags: [ovn_pki_configure]
+  when:
+    - __ovn_pki_does_site_steps
+    - ovn_pki_mode == 'authority'
+    - ovn_pki_ca_copies | bool
+    - "'ovn_central' in group_names"
+  tags: [ovn_pki_configure]
+
 - name: Verify the certificate
   ansible.builtin.import_tasks: verify.yml
   tags: [ovn_pki_verify]

@@ -1,7 +1,12 @@
 ---
-- name: Gather missing facts, and refuse invalid certificate settings
-  ansible.builtin.include_tasks: settings.yml
-  when: "'all_ipv4_addresses' not in ansible_facts or __ovn_pki_problems | length > 0"
+# The other hosts stop as well: their certificates are issued only if every host has valid settings.
+- name: Check the certificate groups and variables
+  northbound.ovn.plan:
+    name: role_checks
+    with_play: true
+    given: {role: ovn_pki, complaints: __ovn_pki_problems}
+    refusal: No certificate was changed.
+  any_errors_fatal: true
 
 # Hosts with a valid certificate do not need the CA host to be reachable.
 - name: Read the CA certificate
@@ -12,6 +17,13 @@
   module_defaults:
     northbound.ovn.tls_info: "{{ __ovn_pki_wanted }}"
   register: __ovn_pki_found
+
+- name: Check the access of a host that is in no OVN group
+  ansible.builtin.include_tasks: unlisted.yml
+  when:
+    - ovn_pki_mode == 'authority'
+    - ovn_pki_northbound | bool
+    - group_names | intersect(__ovn_pki_groups) | length == 0
 
 - name: Check that a certificate can be issued
   ansible.builtin.include_tasks: can_issue.yml

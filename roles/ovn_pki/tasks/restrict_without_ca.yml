@@ -5,13 +5,22 @@
     msg: "{{ __ovn_pki_signer }}: {{ __ovn_pki_restricted.msg | default('') }}"
   when: __ovn_pki_restricted is failed
 
+- name: Check whether this host has the restricted certificate of a CA in another location
+  ansible.builtin.command:
+    argv: [openssl, verify, -no_check_time, -CAfile, "{{ __ovn_names_closed_ca_cert }}", "{{ ovn_pki_certificate }}"]
+  register: __ovn_pki_elsewhere
+  changed_when: false # it only reads
+  failed_when: false # the next task handles a missing or different certificate
+  check_mode: false
+  when: ovn_pki_mode == 'authority' and __ovn_pki_restricted.certificates is defined
+
 - name: Trust a provided or different CA without restriction
   ansible.builtin.file:
     src: "{{ ovn_pki_ca_cert }}"
     dest: "{{ __ovn_names_closed_ca_cert }}"
     state: link
     force: true
-  when: ovn_pki_mode == 'provided' or __ovn_pki_restricted.certificates | default('none') | length == 0
+  when: ovn_pki_mode == 'provided' or __ovn_pki_elsewhere.rc | default(0) != 0
 
 - name: Check whether this host already has a restricted certificate
   ansible.builtin.stat:

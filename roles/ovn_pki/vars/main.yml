@@ -18,6 +18,9 @@ __ovn_pki_organization: ""
 __ovn_pki_names_host: true
 __ovn_pki_renames_host: "{{ __ovn_pki_names_host and __ovn_pki_found.common_name not in [none, ovn_pki_common_name] }}"
 
+# Whether the role does the steps that concern other hosts. It leaves them out for the additional certificates of IPsec and of a VTEP.
+__ovn_pki_does_site_steps: "{{ __ovn_names_does_site_steps and __ovn_pki_names_host and not __ovn_pki_organization }}"
+
 __ovn_pki_lacks_crypto: "{{ ['community.crypto'] | northbound.ovn.plan('missing_collections') | length > 0 }}"
 
 __ovn_pki_problems: "{{ ansible_facts | northbound.ovn.plan('pki_problems', __ovn_pki_settings) }}"
@@ -63,8 +66,8 @@ __ovn_pki_copies: "{{ __ovn_pki_stored.results | default([]) | northbound.ovn.pl
 __ovn_pki_without_ca: |-
   If you have a copy of {{ ovn_pki_ca_directory }}, restore it there, or on another host that you name in ovn_pki_ca_host.
   If the CA is lost, move all certificates aside, and run the playbook again for all hosts. It then creates a new CA:
-    {{ __ovn_pki_groups | northbound.ovn.plan('ad_hoc_command', 'mv {0} {0}.lost removes={0}'.format(ovn_pki_certificate)) }}
-__ovn_pki_groups: "{{ ['ovn_central', 'ovn_chassis', 'ovn_sb_relay', 'ovn_interconnect', 'ovn_vtep', 'ovn_clients'] | select('in', groups) | join(':') }}"
+    {{ __ovn_pki_groups | select('in', groups) | join(':') | northbound.ovn.plan('ad_hoc_command', 'mv {0} {0}.lost removes={0}'.format(ovn_pki_certificate)) }}
+__ovn_pki_groups: [ovn_central, ovn_chassis, ovn_sb_relay, ovn_interconnect, ovn_vtep, ovn_clients]
 
 # Suffix of the CA files: empty for the current CA, .new for the next one.
 __ovn_pki_next: ""

@@ -1,6 +1,7 @@
 ---
-- name: Check the relay variables
-  ansible.builtin.assert:
-    that: __ovn_relay_complaints | length == 0
-    fail_msg: "{{ __ovn_relay_complaints | join('\n') }}"
-    quiet: true
+- name: Check the relay groups and variables
+  northbound.ovn.plan:
+    name: role_checks
+    with_play: true
+    given: {role: ovn_relay, complaints: __ovn_relay_complaints}
+    refusal: The relay was not changed.

@@ -1,4 +1,13 @@
 ---
+- name: Block the chassis at the database ports
+  ansible.builtin.include_role:
+    name: northbound.ovn.ovn_firewall
+    tasks_from: block_chassis
+    apply:
+      tags: [ovn_vtep_configure]
+  vars: {__ovn_firewall_own_remotes: "{{ ovn_vtep_sb_remotes }}"}
+  when: __ovn_names_does_site_steps and 'ovn_vtep' in group_names
+
 # The Southbound accepts the rows of a chassis only from a certificate with its name.
 - name: Issue a certificate for the switch
   ansible.builtin.include_role:

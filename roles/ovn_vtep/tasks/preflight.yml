@@ -1,6 +1,7 @@
 ---
-- name: Check the variables of the role ovn_vtep
-  ansible.builtin.assert:
-    that: __ovn_vtep_complaints | length == 0
-    fail_msg: "{{ __ovn_vtep_complaints | join('\n') }}"
-    quiet: true
+- name: Check the ovn-controller-vtep groups and variables
+  northbound.ovn.plan:
+    name: role_checks
+    with_play: true
+    given: {role: ovn_vtep, complaints: __ovn_vtep_complaints}
+    refusal: ovn-controller-vtep was not changed.

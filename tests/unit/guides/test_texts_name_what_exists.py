@@ -55,6 +55,7 @@ FOREIGN = {
     "cni_network_config",
     "enable_ovn_sb_db_relay",
     "group_vars",
+    "host_vars",
     "private_role_vars",
     "incus_acl",
     "node_exporter",
@@ -389,6 +390,8 @@ def test_changelog_lists_everything() -> None:
     for kind, pattern in [*KINDS.items(), ("filter", "plugins/filter/*.yml")]:
         for path in ROOT.glob(pattern):
             if path.is_symlink() or path.name == "plans.py":  # its filters have YAML files
+                continue
+            if kind == "role" and "\n  main:" not in path.read_text():  # an internal role
                 continue
             name = path.parts[-3] if kind == "role" else path.stem
             added = re.search(r"^ *version_added: (\S+)$", path.read_text(), re.MULTILINE)

@@ -61,6 +61,23 @@ def extended(before: Guard, after: Guard) -> Guard:
     return Guard(admitted, before.refused | after.refused, before.closed | after.closed)
 
 
+def with_admitted(before: Guard, after: Guard) -> Guard:
+    """The new rules with all earlier ones. No host that an earlier rule admits loses its access."""
+    both = extended(before, after)
+    for port, sources in before.admitted.items():
+        both.admitted[port].update(sources)
+    return both
+
+
+def needlessly_admitted(before: Guard, after: Guard) -> set[str]:
+    """The addresses and networks that earlier rules admit to a port, and that the new ones refuse there."""
+    needless = set()
+    for port, admitted in after.admitted.items():
+        earlier = before.admitted.get(port, set()) - admitted
+        needless |= earlier if port in after.closed else earlier & after.refused
+    return needless
+
+
 def turned_away(guard: Guard) -> set[str]:
     """The addresses and networks that some port refuses.
 

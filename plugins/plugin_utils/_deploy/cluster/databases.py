@@ -71,12 +71,14 @@ def cluster_plan(
     *,
     units: Mapping[str, str] | None = None,
     drops_tls_unasked: bool = False,
+    in_batches: bool = False,
 ) -> dict[str, Any]:
     """Join the plans of all databases.
 
     :param outdated: by host, the units whose server is older than its settings.
     :param units: the unit of each database; by default, its name.
     :param drops_tls_unasked: whether the servers are to use plain TCP, and may not give up TLS for it.
+    :param in_batches: whether `serial` splits the hosts into several batches.
     """
     found = _reached(found)
     parts = {}
@@ -86,7 +88,7 @@ def cluster_plan(
         leaving = _members_of(database, [host for host in found if host not in addresses], found)
         unit = (units or {}).get(database, database)
         restarting = [host for host, names in (outdated or {}).items() if unit in names]
-        parts[database] = plan(database, mode, addresses, seen, leaving, again, restarting)
+        parts[database] = plan(database, mode, addresses, seen, leaving, again, restarting, in_batches=in_batches)
         unreached += [host for host in addresses if host not in found]
     whole = together(parts)
     whole["refusals"] += _foreign(
@@ -100,10 +102,26 @@ def cluster_plan(
         )
     whole["restarting"] = sorted(set(chain(*whole["restart_first"].values(), *whole["restart_last"].values())))
     whole["unreached"] = list(dict.fromkeys(unreached))
+    whole["is_new_site"] = not unreached and not any(_has_served(members) for members in found.values())
+    whole["creates_empty"] = not unreached and any(_has_no_file(database, found) for database in members)
     whole["notes"] = []
     if unreached:
         whole["notes"].append(f"Neither checked nor changed: {', '.join(whole['unreached'])}")
     return whole
+
+
+def _has_served(members: Mapping[str, Mapping[str, Any]]) -> bool:
+    """Whether a host may have had clients. The empty databases that a package creates do not count."""
+    for member in members.values():
+        if member["storage"] == "clustered" or member["content"]:
+            return True
+        if member.get("listeners") or member.get("has_listeners_file"):
+            return True
+    return False
+
+
+def _has_no_file(database: str, found: Found) -> bool:
+    return all(members[database]["storage"] == "none" for members in found.values())
 
 
 def _hosts_accepting(protocol: str, found: Found) -> list[str]:

@@ -32,6 +32,8 @@ def plan(
     leaving: Mapping[str, Mapping[str, Any]] | None = None,
     again: bool = False,
     outdated: Collection[str] = (),
+    *,
+    in_batches: bool = False,
 ) -> dict[str, Any]:
     """Plan the members of one database on all hosts.
 
@@ -40,6 +42,7 @@ def plan(
     leaving: the same for the hosts that should no longer have a member.
     again: whether an earlier cluster is recreated, or the hosts are already an active server and its backup.
     outdated: the hosts whose server was started with other options than its settings have now.
+    in_batches: whether `serial` splits the hosts into several batches.
     """
     result: dict[str, Any] = {
         "actions": {},
@@ -57,12 +60,23 @@ def plan(
         full = [host for host, member in seen.items() if member["content"]]
         if len(full) > 1 and not again:
             result["refusals"].append(_content(database, full[1], seen[full[1]]))
+    elif in_batches and _changes_members(seen, leaving or {}):
+        result["refusals"].append(
+            f"{database}: serial runs the hosts in several batches, but members are added and removed only when all "
+            "hosts run together. Remove serial from this play: the role restarts one server at a time by itself."
+        )
     else:
         _plan_raft(database, addresses, seen, missing, again, result)
         _find_unresponsive(database, seen, result)
         _plan_leave(database, addresses, seen, leaving or {}, missing, result)
     _plan_restarts(seen, outdated, result)
     return result
+
+
+def _changes_members(seen: Mapping[str, Mapping[str, Any]], leaving: Mapping[str, Mapping[str, Any]]) -> bool:
+    if any(member["storage"] not in ("clustered", "broken") for member in seen.values()):
+        return True
+    return any(member["storage"] == "clustered" for member in leaving.values())
 
 
 def _replace(database: str, host: str) -> str:

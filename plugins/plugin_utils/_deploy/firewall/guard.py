@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.ho
 _STATED = ("ansible_host", "ovn_address", "ovn_databases_address", "ovn_databases_virtual_address")
 # roles give them to the host later, so facts can lack them
 _ADDED = ("ovn_controller_underlay_addresses", "ovn_bgp_addresses")
-_REMOTES = ("ovn_sb_remotes", "ovn_controller_sb_remotes", "ovn_vtep_sb_remotes")
+_REMOTES = ("ovn_sb_remotes", "ovn_controller_sb_remotes", "ovn_vtep_sb_remotes", "__ovn_firewall_remotes")
 _PODS = "10.244.0.0/16"  # the default of ovn_kubernetes_pods
 _FACTS = ("all_ipv4_addresses", "all_ipv6_addresses")
 

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any
+from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 
@@ -16,27 +16,76 @@ _SHOWN = 10  # addresses
 
 def firewall_report(
     hosts: Iterable[str],
-    firewalls: Mapping[str, Mapping[str, Any]],
     guards: Mapping[str, Mapping[str, Any]],
     packages: Mapping[str, Mapping[str, Any]],
-    unknown: Sequence[str],
     check_mode: bool,
+    *,
+    firewalls: Optional[Mapping[str, Mapping[str, Any]]] = None,
+    unknown: Sequence[str] = (),
+    unfiltered: Sequence[str] = (),
 ) -> dict[str, list[str]]:
     """Return notes about the results of the modules firewall, port_guard and packages. Each can have been skipped.
 
     :param unknown: the hosts for which no port could be opened.
+    :param unfiltered: the hosts whose databases were running without a filter, and still are.
     """
     notes: list[str] = []
+    warnings: list[str] = []
     for host in hosts:
         would_install = check_mode and packages[host].get("changed", False)
         notes += _guard_notes(host, guards[host], would_install)
-        notes += _firewall_notes(host, firewalls[host])
+        warnings += _kept_warnings(host, guards[host])
+        if firewalls:
+            notes += _firewall_notes(host, firewalls[host])
     if unknown:
         notes.append(
             f"The firewalls were not opened for {', '.join(unknown)}, whose addresses this run does not know. "
-            "Run it without --limit, or set ovn_firewall_chassis to the networks of the chassis."
+            "Run it on all hosts, without --limit or serial, or set ovn_firewall_chassis to the chassis networks."
         )
-    return {"notes": notes, "refusals": []}
+    if unfiltered:
+        warnings.append(
+            f"Any chassis can write the whole Southbound, because the database ports of {few(unfiltered)} have no "
+            "filter. Add chassis that need these ports, such as Incus hosts, to the ovn_clients group. Then run the "
+            "ovn_firewall role once on all hosts. To do without a filter, set ovn_firewall_refuse: nobody."
+        )
+    return {"notes": notes, "warnings": warnings, "refusals": []}
+
+
+def filter_extension_report(results: Iterable[Mapping[str, Any]], tolerates_errors: bool) -> dict[str, list[str]]:
+    """Warn about the database hosts that could not block the chassis of this run.
+
+    :param results: a loop of the port_guard module over these hosts.
+    :param tolerates_errors: whether a failed module is only a warning. The play may have no rights on these hosts.
+    """
+    warnings = []
+    refusals = []
+    for result in results:
+        if result.get("unreachable"):
+            reason = "it is unreachable"
+        elif result.get("failed") and not tolerates_errors:
+            refusals.append(f"{result['item']}: {result.get('msg', '')}")
+            continue
+        elif result.get("failed"):
+            reason = result.get("msg", "").rstrip(".")
+        elif result.get("unsupported"):
+            reason = result["unsupported"]
+        else:
+            continue
+        host = result["item"]
+        warnings.append(
+            f"{host} may not refuse the chassis of this run at its databases: {reason}. "
+            f"Correct this, and run the playbook again, including {host}."
+        )
+    return {"warnings": warnings, "refusals": refusals}
+
+
+def _kept_warnings(host: str, guard: Mapping[str, Any]) -> Iterator[str]:
+    if guard.get("kept"):
+        yield (
+            f"{host} still admits {few(guard['kept'], _SHOWN)} to its databases, although the settings of this play "
+            "do not. Run the ovn_firewall role to remove the rules. If the access is intended, set "
+            "ovn_firewall_clients in the inventory."
+        )
 
 
 def _firewall_notes(host: str, firewall: Mapping[str, Any]) -> Iterator[str]:

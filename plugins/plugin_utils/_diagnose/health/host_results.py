@@ -11,6 +11,7 @@ from typing import NamedTuple, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.liveness import STOPPED
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import UplinkVlans
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import CHASSIS
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopReply
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 
@@ -62,6 +63,7 @@ class DaemonInfo(NamedTuple):
     daemons: dict[str, DaemonState]
     waiting: list[WaitingSettings]
     unguarded: bool
+    lacks_filter: bool
     system_id: Optional[str]
     encap_ips: Sequence[str]
     clock: Optional[float]
@@ -77,6 +79,7 @@ class DaemonInfo(NamedTuple):
             daemons={name: DaemonState.parse(daemon) for name, daemon in result["daemons"].items()},
             waiting=waiting,
             unguarded=bool(result.get("unguarded")),
+            lacks_filter=result.get("has_filter") is False,  # older archives do not tell
             system_id=result["system_id"],
             encap_ips=result["encap_ips"],
             clock=result["clock"],
@@ -102,6 +105,7 @@ class CertificateState(NamedTuple):
     signers: list[SigningCa]
     authority: Optional[str]
     trusted: set[str]
+    opens_northbound: bool
 
     @classmethod
     def parse(cls, result: Result) -> CertificateState:
@@ -112,7 +116,9 @@ class CertificateState(NamedTuple):
                 signers.append(SigningCa(authority["common_name"], authority["days_left"]))
         problems = [problem.partition(". ")[0].removesuffix(".") for problem in result["problems"]]
         trusted = {authority["fingerprint"] for authority in result["authorities"]}
-        return cls(problems, result["days_left"], signers, result["authority"], trusted)
+        names = result.get("subject_alt_names", [])
+        opens_northbound = bool(names) and f"DNS:{CHASSIS}" not in names
+        return cls(problems, result["days_left"], signers, result["authority"], trusted, opens_northbound)
 
 
 class ChassisMtu(NamedTuple):

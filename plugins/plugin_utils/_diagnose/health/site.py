@@ -47,6 +47,7 @@ class SiteInventory:
         self.relays = groups.get("ovn_sb_relay", [])
         self.interconnect = groups.get("ovn_interconnect", [])
         self.vtep = groups.get("ovn_vtep", [])
+        self.clients = groups.get("ovn_clients", [])
         self.kubernetes_nodes = groups.get("ovn_kubernetes", [])
         self.hosts = list(dict.fromkeys([*self.central, *self.chassis, *self.relays, *self.interconnect, *self.vtep]))
         # Ansible collects all variables of a host again for each access to hostvars.

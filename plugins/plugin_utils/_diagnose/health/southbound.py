@@ -56,7 +56,8 @@ def check_chassis_are_known_and_up_to_date(report: HealthReport, site: CheckedSi
             report.warning(About.CHASSIS, text, chassis.name)
         elif host is None:
             text = (
-                "the chassis is not in the inventory. If it is gone for good, "
+                "the chassis is not in the inventory. If its host still runs, add it to the ovn_chassis group: "
+                "outside that group, it can have full access to the databases. If it is gone for good, "
                 f"run northbound.ovn.remove_chassis with ovn_host={PLACEHOLDER}."
             )
             report.warning(About.CHASSIS, text, chassis.name)

@@ -9,6 +9,7 @@ A step takes the report and the site, and leaves out what only follows from a fa
 from __future__ import annotations
 
 from . import (
+    access,
     bgp,
     chassis,
     daemons,
@@ -36,6 +37,8 @@ STEPS = (
     hosts.check_clocks,
     hosts.check_certificates,
     hosts.check_ca_exists,
+    access.check_chassis_certificates,
+    access.check_port_filters,
     # Database servers
     members.check_servers_were_read,
     hosts.check_disks,

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.expiry import expiry_lines
 
 from .answers import playbook_command, stopped_lines
 
@@ -21,6 +22,7 @@ class DeployRun(NamedTuple):
     :param failures: by host, the result of its failed task; empty if there is none.
     :param central: the result of the `central_differences` plan, and `chassis` that of `chassis_differences`.
     :param gateways: the result of the `chassis_info` module.
+    :param certificates: the results of the `tls_info` module, in a first deployment.
     :param has_all_steps: False with --tags.
     :param has_optional_roles: whether the site has roles that run without a comparison.
     """
@@ -35,6 +37,9 @@ class DeployRun(NamedTuple):
     gateways: Mapping[str, Any] = {}
     without_ipsec: Sequence[str] = ()
     has_copied_ca: bool = False
+    certificates: Sequence[Mapping[str, Any]] = ()
+    renews_certificates: bool = True
+    renew_days: int = 30
 
 
 def deploy_answer(given: Mapping[str, Any]) -> list[str]:
@@ -49,6 +54,7 @@ def deploy_answer(given: Mapping[str, Any]) -> list[str]:
             *_work_left(run),
             f"Next: {playbook_command('health')}",
             "Then describe a network: docs/guides/define-a-network.md in the directory of the collection shows how.",
+            *expiry_lines(run.certificates, run.renew_days, "deploy" if run.renews_certificates else ""),
         ]
 
     central, chassis = run.central, run.chassis

@@ -32,7 +32,7 @@
       facts: "{{ ansible_facts }}"
       release: "{{ __ovn_bgp_release.stdout | default('') }}"
       settings: "{{ __ovn_bgp_settings }}"
-      site: "{{ groups['ovn_chassis'] | default([]) | map('extract', hostvars, 'ovn_bgp_evpn') | select('defined') | unique }}"
+      site: "{{ groups['ovn_chassis'] | default([]) | map('extract', hostvars, 'ovn_bgp_evpn') | select('defined') | union([ovn_bgp_evpn]) }}"
       switches: "{{ __ovn_bgp_found.tables.Logical_Switch }}"
     refusal: The logical switches were not connected to the fabric, and nothing was changed.
   register: __ovn_bgp_plan

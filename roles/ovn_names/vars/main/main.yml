@@ -16,3 +16,9 @@ __ovn_names_hold_list:
       wanted: "{{ __ovn_names_manage_packages and ovn_hold_packages | default(true) | bool }}"
       removal: "{{ 'unwanted' if __ovn_names_manage_packages else 'with_role' }}"
       files: "{{ __ovn_names_own.hold_files }}"
+
+# The ovn_controller role writes this file on every chassis.
+__ovn_names_chassis_drop_in: /etc/systemd/system/ovn-controller.service.d/northbound.conf
+
+# Whether the roles also do the steps that concern other hosts: port filters, CA copies and tunnel encryption. The playbooks have plays for these steps.
+__ovn_names_does_site_steps: "{{ not __ovn_has_site_plays | default(false) }}"

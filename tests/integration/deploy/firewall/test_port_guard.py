@@ -290,6 +290,19 @@ def test_who_reaches_a_port(host: Host) -> None:
 
 
 @pytest.mark.slow
+def test_other_roles_only_add_to_an_existing_filter(host: Host) -> None:
+    addition = {"ports": [{"port": 6641}], "refused": [CLIENT, CHASSIS], "keep_admitted": True, "create": False}
+    assert not host.guard(**addition)["changed"]
+    assert host.open(6641) == set(SOURCES)
+
+    host.guard(ports=[{"port": 6641, "admitted": [CLIENT]}], refused=[CLIENT, CHASSIS6])
+    result = host.guard(**addition)
+    assert (result["added"], result["kept"]) == ([CHASSIS], [CLIENT])
+    assert host.open(6641) == {MEMBER, CLIENT, STRANGER}
+    assert not host.guard(**addition)["changed"]
+
+
+@pytest.mark.slow
 def test_changes_by_other_programs(host: Host) -> None:
     """The list of `nft` has another order than the file, and ranges for adjacent addresses."""
     refused = [

@@ -25,6 +25,7 @@ def run_role(directory: Path, fails: str = "") -> str:
         "ansible_python_interpreter": sys.executable,
         "ovn_address": "127.0.0.1",
         "ovn_manage_packages": False,
+        "__ovn_has_site_plays": True,  # these steps need root
         "ovn_pki_ca_directory": f"{directory}/pki",
     }
     for name in ("private_key", "certificate", "ca_cert"):

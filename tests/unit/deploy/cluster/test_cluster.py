@@ -75,6 +75,32 @@ def member(storage: str = "none", host: str = "c1", among: tuple[str, ...] = (),
     }
 
 
+def test_serial_adds_no_member() -> None:
+    """The first batch has one host. The usual advice for unreached hosts would be wrong."""
+    members = {DB: addresses("c1", "c2", "c3")}
+    [refusal] = cluster_plan(members, "raft", {"c1": {DB: member()}}, in_batches=True)["refusals"]
+    assert "Remove serial" in refusal
+    assert "lost host" not in refusal
+    running = {"c1": {DB: member("clustered", among=("c1", "c2", "c3"))}}
+    assert cluster_plan(members, "raft", running, in_batches=True)["refusals"] == []
+
+
+@pytest.mark.parametrize(
+    ("found", "is_new_site", "creates_empty"),
+    [
+        (member(), True, True),
+        (member("standalone"), True, False),  # as the package leaves it
+        (member("standalone", content=True), False, False),
+        (member("standalone", has_listeners_file=True), False, False),
+        (member("standalone", listeners=[{"targets": ["ptcp:6641"]}]), False, False),
+        (member("clustered", among=("c1",)), False, False),
+    ],
+)
+def test_only_a_site_without_clients_is_new(found: dict[str, Any], is_new_site: bool, creates_empty: bool) -> None:
+    planned = cluster_plan({DB: addresses("c1")}, "raft", {"c1": {DB: found}})
+    assert (planned["is_new_site"], planned["creates_empty"]) == (is_new_site, creates_empty)
+
+
 def cluster(*hosts: str) -> dict[str, dict[str, Any]]:
     return {host: member("clustered", host, hosts) for host in hosts}
 

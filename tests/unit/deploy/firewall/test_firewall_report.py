@@ -8,7 +8,10 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import host_rules
-from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.report import firewall_report
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.report import (
+    filter_extension_report,
+    firewall_report,
+)
 
 SKIPPED = {"changed": False, "skipped": True}
 
@@ -52,3 +55,21 @@ def test_rules_of_a_host() -> None:
     assert host_rules(rules, ["ovn_chassis", "ovn_central", "ovn_clients"]) == [{"port": 6641}, {"port": 6081}]
     assert [rule["port"] for rule in host_rules(rules, [], ["192.0.2.1"])] == [179, 3784]
     assert [rule["port"] for rule in host_rules(rules, [], ["192.0.2.1"], {"red": {}})] == [179, 3784, 4789]
+
+
+def test_access_that_the_other_roles_leave() -> None:
+    [unfiltered] = firewall_report([], {}, {}, False, unfiltered=["c1", "c2"])["warnings"]
+    assert "the database ports of c1, c2 have no filter" in unfiltered
+    [kept] = firewall_report(["c1"], {"c1": {"kept": ["192.0.2.1"]}}, {"c1": SKIPPED}, False)["warnings"]
+    assert kept.startswith("c1 still admits 192.0.2.1")
+
+
+def test_hosts_that_could_not_block_a_chassis() -> None:
+    results = [
+        {"item": "c1", "unsupported": ""},
+        {"item": "c2", "unreachable": True},
+        {"item": "c3", "failed": True, "msg": "Missing sudo password"},
+    ]
+    tolerant = filter_extension_report(results, tolerates_errors=True)
+    assert ([warning[:2] for warning in tolerant["warnings"]], tolerant["refusals"]) == (["c2", "c3"], [])
+    assert filter_extension_report(results, tolerates_errors=False)["refusals"] == ["c3: Missing sudo password"]

@@ -228,6 +228,26 @@ def test_healthy_deployment() -> None:
     ]
 
 
+def test_chassis_whose_certificate_opens_the_northbound() -> None:
+    hosts = site()
+    hosts["c1"]["ca"] = {"current": "f"}
+    put(hosts, "c1.tls.subject_alt_names", ["DNS:c1"])
+    put(hosts, "h1.tls.subject_alt_names", ["DNS:h1"])
+    put(hosts, "h2.tls.subject_alt_names", ["DNS:h2", "DNS:ovn-chassis.invalid"])
+    (warning,) = report(hosts)["warnings"]
+    assert warning["where"] == ["h1"]
+    assert "opens the Northbound" in warning["text"]
+    assert report(hosts, groups={"ovn_clients": ["h1"]})["warnings"] == []
+
+
+def test_no_filter_is_intended() -> None:
+    hosts = site()
+    put(hosts, "c1.daemons.has_filter", False)
+    hostvars = as_hostvars(hosts)
+    hostvars["c1"]["ovn_firewall_refuse"] = "nobody"
+    assert health(hostvars, CENTRAL, CHASSIS)["warnings"] == []
+
+
 def test_address_conflicts_are_warnings() -> None:
     hosts = site()
     for result, says in (
@@ -489,6 +509,7 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
             "problem",
             "c1: the rules that keep chassis away from the databases were deleted",
         ),
+        ("c1.daemons.has_filter", False, "warning", "c1: the database ports have no filter"),
         (
             "c1.daemons.waiting",
             {"ovn-northd": {"running": ["A=1"], "configured": ["A=2"]}},
@@ -568,7 +589,8 @@ def test_chassis_known_to_one_side_only() -> None:
         "and check it with controller_info."
     ) in lines
     assert (
-        "warning  h9: the chassis is not in the inventory. If it is gone for good, "
+        "warning  h9: the chassis is not in the inventory. If its host still runs, add it to the ovn_chassis group: "
+        "outside that group, it can have full access to the databases. If it is gone for good, "
         "run northbound.ovn.remove_chassis with ovn_host=h9."
     ) in lines
 

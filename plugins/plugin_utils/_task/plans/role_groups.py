@@ -1,0 +1,75 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check that the inventory has the groups that a role needs, and say how to add the user's own groups to them."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import GROUPS
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
+
+_NOT_OWN = ("all", "ungrouped", "ovn_unreachable", *GROUPS.values())
+_GUIDE = "See docs/guides/use-the-roles.md in the collection's directory."
+
+
+def children_lines(parent: str, child: str) -> str:
+    """Return the inventory lines that put one group into another."""
+    return (
+        f'In a YAML inventory, add "{parent}: {{children: {{{child}: {{}}}}}}". '
+        f'In an INI inventory, add the lines "[{parent}:children]" and "{child}".'
+    )
+
+
+def how_to_join(play: Play, group: str) -> str:
+    """Return the remedy for a host that is missing from a group.
+
+    It suggests the host's largest group that lies within the play, or else its smallest group.
+    """
+    sizes = {name: len(hosts) for name, hosts in play.groups.items() if play.host in hosts and name not in _NOT_OWN}
+    if not sizes:
+        return f"Add the host to the {group} group."
+    within_play = [name for name in sizes if set(play.groups[name]) <= set(play.hosts)]
+    if within_play:
+        child = max(within_play, key=lambda name: sizes[name])
+    else:
+        child = min(sizes, key=lambda name: sizes[name])
+    return f"Add the host to {group}, for example with its whole {child} group. {children_lines(group, child)}"
+
+
+def is_unlisted(play: Play) -> bool:
+    """Return whether the host is in none of the groups that decide its access to the databases."""
+    return not play.is_in(*GROUPS.values())
+
+
+def unlisted_chassis(play: Play, keeps_access: bool) -> dict[str, Any]:
+    """Refuse to give an unlisted chassis full access. A chassis that has this access keeps it, with a warning."""
+    remedy = (
+        f"{how_to_join(play, 'ovn_chassis')} If a program on the host, such as Incus, needs the Northbound, "
+        f"add the host to ovn_clients too. {_GUIDE}"
+    )
+    if keeps_access:
+        warning = (
+            f"{play.host} is a chassis, but is not in the ovn_chassis group, so it can have full access to both "
+            f"databases. {remedy}"
+        )
+        return {"refusals": [], "warnings": [warning]}
+    refusal = f"{play.host} is not in the ovn_chassis group, so it would be a chassis with full access. {remedy}"
+    return {"refusals": [refusal], "warnings": []}
+
+
+def unlisted_certificate(play: Play, is_chassis: bool, has_access: bool) -> dict[str, Any]:
+    """Check a certificate that opens the Northbound for an unlisted host.
+
+    :param has_access: whether the host has such a certificate already.
+    """
+    if is_chassis:
+        return unlisted_chassis(play, keeps_access=has_access)
+    if has_access:
+        return {"refusals": [], "warnings": []}
+    warning = (
+        f"{play.host} is in no OVN group, so its certificate grants full access to both databases. If the host will "
+        f"run ovn-controller, it belongs in ovn_chassis. {how_to_join(play, 'ovn_chassis')}"
+    )
+    return {"refusals": [], "warnings": [warning]}

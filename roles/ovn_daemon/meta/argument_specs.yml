@@ -1,0 +1,8 @@
+---
+# This entry point is only for ansible-doc. A specification for a real one would cost a task in each call.
+argument_specs:
+  internal:
+    short_description: "Internal: Run an OVN daemon in a systemd unit"
+    description:
+      - Starts, restarts and verifies a daemon for the other roles. Do not use this role in your own playbooks.
+    author: [The northbound.ovn authors (@northbound)]
