@@ -219,14 +219,14 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 
 quick_start()
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server import SERVER_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server_report import describe_server
+from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = KeyPathModule(
         argument_spec={
             **SERVER_SPEC,
             "data_directory": {"type": "path", "default": "/var/lib/ovn"},

@@ -114,10 +114,11 @@ with contextlib.suppress(ImportError):
     USAGES = {"server": ExtendedKeyUsageOID.SERVER_AUTH, "client": ExtendedKeyUsageOID.CLIENT_AUTH}
     NAMES: dict[str, Any] = {"DNS": x509.DNSName, "URI": x509.UniformResourceIdentifier, "email": x509.RFC822Name}
 
-from ansible.module_utils.basic import AnsibleModule, missing_required_lib
+from ansible.module_utils.basic import missing_required_lib
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls import ca
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import CHASSIS
+from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 LATE = timedelta(hours=1)  # how far the clocks of other hosts may be behind
@@ -186,7 +187,7 @@ def sign(params: dict[str, Any]) -> str:
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = KeyPathModule(
         argument_spec={
             "public_key": {"type": "str", "required": True, "no_log": False},
             "ca_cert": {"type": "path", "default": "/etc/ovn/pki/ca.pem"},

@@ -162,7 +162,6 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 
 quick_start()
 
-from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import Files, examine
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.handshake import (
     check_own,
@@ -170,10 +169,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.handsha
     malformed,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.rotation import accepts_current, after
+from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = KeyPathModule(
         argument_spec={
             "private_key": {"type": "path", "default": "/etc/ovn/tls/key.pem", "no_log": False},
             "certificate": {"type": "path", "default": "/etc/ovn/tls/cert.pem"},

@@ -68,6 +68,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files i
     fingerprint,
     write_certificates,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
@@ -89,7 +90,7 @@ def restrict(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = KeyPathModule(
         argument_spec={
             "path": {"type": "path", "default": "/etc/ovn/pki/ca-without-chassis.pem"},
             "ca_cert": {"type": "path", "default": "/etc/ovn/pki/ca.pem"},

@@ -98,6 +98,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files i
     write_certificates,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.rotation import keep_old, staged, untrusted
+from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
@@ -231,7 +232,7 @@ def rotate(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = KeyPathModule(
         argument_spec={
             "step": {"type": "str", "choices": ["trust", "certificate", "distrust", "install"], "required": True},
             "private_key": {"type": "path", "default": "/etc/ovn/tls/key.pem", "no_log": False},

@@ -21,6 +21,7 @@ from .._base.errors import InvalidValue, printable
 from .._base.ovsdb.client import Client
 from .._base.ovsdb.connection import Tls
 from .._manage.topology.repeated_keys import RepeatedKey, json_load
+from .key_options import KeyPathModule
 from .outcome import TOO_DEEP, missing_library
 from .time_limit import limit_work
 
@@ -175,7 +176,7 @@ def traced_northbound(params: dict[str, Any]) -> Client | None:
     return Client(NORTHBOUND, params["nb_remotes"], tls(params), params["timeout"], params["leader_only"])
 
 
-class _Module(AnsibleModule):
+class _Module(KeyPathModule):
     """A module that keeps the documents that are given as JSON text, which ansible-core converts to dictionaries."""
 
     def __init__(self, spell_out: Callable[[dict[str, Any]], None] | None, **kwargs: Any) -> None:
@@ -265,9 +266,9 @@ def _fail_for_wrong_type(argument_spec: dict[str, Any], error: Exception) -> Non
     for option in plain.values():
         option.pop("options", None)
     with suppress(OverflowError):  # ansible-core reads a list in an integer option as the parts of a decimal
-        AnsibleModule(argument_spec=plain, supports_check_mode=True)
+        KeyPathModule(argument_spec=plain, supports_check_mode=True)
     raw = {name: {"type": "raw", "no_log": option.get("no_log", False)} for name, option in argument_spec.items()}
-    AnsibleModule(argument_spec=raw, supports_check_mode=True).fail_json(msg=f"an option has the wrong type: {error}")
+    KeyPathModule(argument_spec=raw, supports_check_mode=True).fail_json(msg=f"an option has the wrong type: {error}")
 
 
 def warn(module: AnsibleModule, warnings: Iterable[str]) -> None:

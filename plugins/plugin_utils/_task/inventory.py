@@ -5,13 +5,21 @@
 
 from __future__ import annotations
 
+import os
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleParserError
 from ansible.inventory.group import to_safe_group_name
 from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.key_text import may_be_password
+from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import (
+    HIDDEN,
+    check_client_files,
+    client_file,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.host_names import host_names, is_reserved, words
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import untrusted
 
@@ -30,7 +38,7 @@ class RowInventory(BaseInventoryPlugin, Constructable, Cacheable):
 
     def parse(self, inventory: Any, loader: Any, path: str, cache: bool = True) -> None:
         super().parse(inventory, loader, path, cache)
-        self._read_config_data(path)
+        self._read_options(path)
         self.inventory.add_group(self.GROUP)
         selected = _explained(path, lambda: self.select(self._rows(path, cache)))
         rows = {row["name"]: row for row in untrusted(selected)}
@@ -73,6 +81,18 @@ class RowInventory(BaseInventoryPlugin, Constructable, Cacheable):
 
     def add_defaults(self, host: str, row: Row) -> None:
         """Give a host its groups and variables, before those of the user's options."""
+
+    def _read_options(self, path: str) -> None:
+        """Read the inventory file, and keep a key or password in the place of a path out of error messages."""
+        written = self.loader.load_from_file(path, cache=False)
+        if isinstance(written, Mapping):  # Ansible reports any other content
+            try:
+                check_client_files(written)
+            except InvalidValue as e:
+                raise AnsibleParserError(f"{path}: {e.message}") from None
+        self._read_config_data(path)
+        if may_be_password(client_file(written, "private_key")) and not os.path.exists(self.get_option("private_key")):
+            self.set_option("private_key", HIDDEN)
 
     def _connect(self, host: str, row: Row, chosen: bool) -> str:
         """Set the connection of a host, and return why it does not come from the row.

@@ -54,15 +54,26 @@ async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> No
     """Send events until ansible-rulebook ends."""
     from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
     from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError, printable
+    from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import (
+        HIDDEN,
+        check_client_files,
+        is_unknown_word,
+    )
     from ansible_collections.northbound.ovn.plugins.module_utils._task.module import SB_SPEC, southbound_queries
     from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.events import SouthboundState, Watch, read
     from ansible_collections.northbound.ovn.plugins.plugin_utils._task.host_names import host_name
 
+    try:
+        check_client_files(args)
+    except InvalidValue as e:
+        raise ValueError(f"northbound.ovn.ovsdb: {e.message}") from None
     spec = {**SB_SPEC, "interval": {"type": "int", "default": 5}, "patience": {"type": "int", "default": 60}}
     checked = ArgumentSpecValidator(spec).validate(args)
     if checked.error_messages:
         raise ValueError(f"northbound.ovn.ovsdb: {'; '.join(checked.error_messages)}")
     options = checked.validated_parameters
+    if is_unknown_word(options["private_key"]):
+        options["private_key"] = HIDDEN
 
     def state() -> SouthboundState:
         with closing(southbound_queries(options)) as southbound:
