@@ -33,6 +33,10 @@ options:
   foreign_ca_key:
     description: The private key of O(foreign_ca_cert), in PEM format.
     type: str
+  valid_days:
+    description: Number of days for which O(foreign_ca_cert) must remain valid.
+    type: int
+    default: 0
   private_key:
     description: Path of the host's own key.
     type: path
@@ -90,6 +94,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.ca_copy
     import_ca,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import certificates, fingerprint
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.foreign_ca import read_foreign_ca
+from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
@@ -102,7 +108,8 @@ def copy(module: AnsibleModule) -> dict[str, Any]:
     if params["content"] and not module.check_mode:
         import_ca(run, directory, params["content"], params["private_key"], params["certificate"])
     if params["foreign_ca_cert"]:
-        adopt_ca(run, directory, params["foreign_ca_cert"], params["foreign_ca_key"], module.check_mode)
+        foreign = read_foreign_ca(run, params["foreign_ca_cert"], params["foreign_ca_key"], params["valid_days"])
+        adopt_ca(directory, foreign, module.check_mode)
     imports = bool(params["content"] or params["foreign_ca_cert"])
     after = describe_ca(run, directory) if imports else before
 
@@ -124,13 +131,14 @@ def _certificates_in(path: str) -> list[str]:
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = KeyPathModule(
         argument_spec={
             "directory": {"type": "path", "default": "/etc/ovn/pki"},
             "recipient": {"type": "str"},
             "content": {"type": "str", "no_log": True},
             "foreign_ca_cert": {"type": "path"},
             "foreign_ca_key": {"type": "str", "no_log": True},
+            "valid_days": {"type": "int", "default": 0},
             "private_key": {"type": "path", "default": "/etc/ovn/tls/key.pem", "no_log": False},
             "certificate": {"type": "path", "default": "/etc/ovn/tls/cert.pem"},
             "ca_cert": {"type": "path", "default": "/etc/ovn/tls/ca.pem"},

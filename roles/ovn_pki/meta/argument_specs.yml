@@ -79,10 +79,14 @@ argument_specs:
         description:
           - Path to an existing CA certificate on O(ovn_pki_ca_host). The role imports this CA instead of creating one, so that existing certificates remain
             valid. The variable has no effect once the host holds a CA.
+          - The certificate must be a CA certificate that remains valid for at least O(ovn_pki_renew_days) days. If it is an intermediate CA, the
+            certificates of the CAs above it must follow it in the file.
         type: str
         default: ""
       ovn_pki_import_ca_key:
-        description: Path on the control node to the private key for O(ovn_pki_import_ca_cert). The file can be encrypted with Ansible Vault.
+        description:
+          - The private key for O(ovn_pki_import_ca_cert), without a passphrase. Give either the path of a file on the control node, or the key itself in
+            PEM format. The file or the variable can be encrypted with Ansible Vault.
         type: str
         default: ""
       ovn_pki_ca_directory:

@@ -3,14 +3,20 @@
   run_once: true
   any_errors_fatal: true
   vars:
-    __ovn_pki_imported_key: "{{ ovn_pki_import_ca_key | expanduser | realpath }}"
+    # Either variable can hold a key, so no message quotes them.
+    __ovn_pki_key_is_text: "{{ '-----BEGIN ' in ovn_pki_import_ca_key | string }}"
+    __ovn_pki_key_file: "{{ ovn_pki_import_ca_key | string | expanduser | realpath }}"
   block:
-    - name: Check that both files of the CA are named
+    - name: Check that the CA certificate and its key are set
       ansible.builtin.assert:
-        that: [ovn_pki_import_ca_cert | length > 0, __ovn_pki_imported_key is file]
+        that:
+          - ovn_pki_import_ca_cert | length > 0
+          - ovn_pki_import_ca_cert | string is not search('-----BEGIN ')
+          - __ovn_pki_key_is_text or __ovn_pki_key_file is file
         fail_msg: |-
-          The CA cannot be imported: ovn_pki_import_ca_cert is '{{ ovn_pki_import_ca_cert }}', and ovn_pki_import_ca_key is '{{ ovn_pki_import_ca_key }}'.
-          Set the first to the CA certificate on {{ __ovn_pki_signer }}, and the second to the CA's key file on the control node.
+          The CA cannot be imported. Check these variables:
+            ovn_pki_import_ca_cert must be the path of the CA certificate on {{ __ovn_pki_signer }}.
+            ovn_pki_import_ca_key must be the path of an existing key file on the control node, or the key in PEM format.
           To create a new CA instead, remove both variables. Programs such as Incus then cannot connect until they get a new certificate.
         quiet: true
 
@@ -23,7 +29,8 @@
       northbound.ovn.tls_ca_copy:
         directory: "{{ ovn_pki_ca_directory }}"
         foreign_ca_cert: "{{ ovn_pki_import_ca_cert }}"
-        foreign_ca_key: "{{ lookup('ansible.builtin.file', __ovn_pki_imported_key, rstrip=false) }}"
+        foreign_ca_key: "{{ ovn_pki_import_ca_key | string if __ovn_pki_key_is_text else lookup('ansible.builtin.file', __ovn_pki_key_file) }}"
+        valid_days: "{{ ovn_pki_renew_days }}"
       delegate_to: "{{ __ovn_pki_signer }}"
 
 - name: Read the imported CA certificate

@@ -57,6 +57,9 @@ def without_chassis(certificate: Any, key: Any, known: list[str]) -> str:
         for entry in certificate.extensions
         if not isinstance(entry.value, x509.NameConstraints)
     ]
+    # A version 1 root is a CA without the flag. The new certificate has version 3, which needs the flag.
+    if certificate.version is x509.Version.v1:
+        wanted.append((x509.BasicConstraints(ca=True, path_length=None), True))
     wanted.append((x509.NameConstraints(None, [x509.DNSName(CHASSIS)]), True))
     for pem in known:
         one = x509.load_pem_x509_certificate(pem.encode())

@@ -18,6 +18,7 @@ from ..._base.errors import InvalidValue, OvsdbError
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text, write_file
 from .files import PEM, fingerprint
+from .foreign_ca import ForeignCa
 
 # The suffix marks the next CA during a rotation.
 _KEY_OF_CERTIFICATE = {"ca.pem": "ca-key.pem", "ca.pem.new": "ca-key.pem.new"}
@@ -50,7 +51,8 @@ def export_ca(run: Run, directory: str, recipient: str) -> str:
     with tempfile.NamedTemporaryFile("w", encoding="ascii") as certificate:
         certificate.write(recipient)
         certificate.flush()
-        options = ["-encrypt", "-aes256", "-outform", "PEM", certificate.name]
+        options = ["-encrypt", "-aes256", "-outform", "PEM", "-recip", certificate.name]
+        options += _key_options(run, recipient)
         return _cms(run, options, json.dumps(_read_files(directory)))
 
 
@@ -74,23 +76,24 @@ def import_ca(run: Run, directory: str, encrypted: str, private_key: str, certif
             Path(directory, name).unlink(missing_ok=True)
 
 
-def adopt_ca(run: Run, directory: str, certificate_file: str, key: str, check_mode: bool) -> None:
+def adopt_ca(directory: str, foreign: ForeignCa, check_mode: bool) -> None:
     """Make another system's CA the first one of a directory."""
-    try:
-        certificate = read_text(certificate_file)
-    except OSError as e:
-        raise InvalidValue(f"{certificate_file} cannot be read: {e.strerror}") from e
-    if not _usable_fingerprint(run, certificate, key):
-        raise InvalidValue(
-            f"the key does not belong to the CA certificate {certificate_file}",
-            remedy="use this CA's private key, without a passphrase",
-        )
     if "ca.pem" in _read_files(directory):
         raise InvalidValue(f"{directory} already contains a CA")
     if not check_mode:
         os.makedirs(directory, mode=0o700, exist_ok=True)
-        _write(Path(directory, "ca-key.pem"), key)
-        _write(Path(directory, "ca.pem"), certificate)
+        _write(Path(directory, "ca-key.pem"), foreign.key)
+        _write(Path(directory, "ca.pem"), foreign.certificates)
+
+
+def _key_options(run: Run, recipient: str) -> list[str]:
+    """Replace the defaults of `openssl cms`, SHA-1 and PKCS #1 v1.5 padding, which OpenSSL's FIPS provider refuses."""
+    _code, description, _error = run(["openssl", "x509", "-noout", "-text"], data=recipient)
+    if "Public Key Algorithm: id-ecPublicKey" in description:
+        return ["-keyopt", "ecdh_kdf_md:sha256"]
+    if "Public Key Algorithm: rsaEncryption" in description:
+        return ["-keyopt", "rsa_padding_mode:oaep", "-keyopt", "rsa_oaep_md:sha256"]
+    return []
 
 
 def _read_files(directory: str) -> Mapping[str, str]:

@@ -45,6 +45,27 @@ def test_only_the_recipient_gets_the_key(directory):
     assert (directory / "b/pki/ca-key.pem").stat().st_mode & 0o777 == 0o600
 
 
+@pytest.mark.parametrize("key_type", ["ec -pkeyopt ec_paramgen_curve:P-256", "rsa:2048"])
+def test_copy_needs_no_sha1_and_copies_with_default_options_open(directory, key_type):
+    def openssl(arguments, data=None):
+        command = ["openssl", *arguments.split()]
+        return subprocess.run(command, cwd=directory, input=data, capture_output=True, text=True, check=True).stdout
+
+    source, recipient = (_host(directory / name) for name in "ab")
+    _issue(directory / "a/pki/ca-key.pem", directory / "a/pki/ca.pem")
+    openssl(f"req -x509 -newkey {key_type} -nodes -subj /CN=b -keyout b/key.pem -out b/cert.pem")
+    exported = run_module("tls_ca_copy", {**source, "recipient": (directory / "b/cert.pem").read_text()})
+    structure = openssl("cms -inform PEM -cmsout -print", exported["content"])
+    assert "sha256" in structure
+    assert "sha1" not in structure
+    assert run_module("tls_ca_copy", {**recipient, "content": exported["content"]})["ca"] == exported["ca"]
+
+    files = openssl("cms -decrypt -binary -inform PEM -inkey b/key.pem", exported["content"])
+    with_defaults = openssl("cms -encrypt -binary -aes256 -outform PEM b/cert.pem", files)
+    options = {**recipient, "directory": str(directory / "other"), "content": with_defaults}
+    assert run_module("tls_ca_copy", options)["ca"] == exported["ca"]
+
+
 def test_certificate_without_its_key_is_no_ca(directory):
     _issue(directory / "pki/ca-key.pem", directory / "pki/ca.pem")
     assert run_module("tls_ca_copy", _host(directory))["ca"]["current"]
