@@ -18,25 +18,17 @@ argument_specs:
         description: AS number of this site. Required.
         type: str
         default: ""
+      # Without "options": Ansible's messages about suboptions quote the entry, including its password. The role checks the keys itself.
       ovn_bgp_neighbors:
-        description: The fabric switches (BGP peers). Each session carries routes of the same IP version as the neighbor's address. Required.
+        description:
+          - The fabric switches (BGP peers). Each session carries routes of the same IP version as the neighbor's address. Required.
+          - C(address) is the neighbor's address. It must be in the same subnet as the host and a router's external port. Required.
+          - C(as) is the neighbor's AS number. Required.
+          - C(password) is the session password (TCP MD5), up to 80 bytes long. It must not contain quotation marks. With O(ovn_bgp_evpn), it must not
+            contain whitespace either.
         type: list
         elements: dict
         default: []
-        options:
-          address:
-            description: Address of the neighbor. It must be in the same subnet as the host and a router's external port.
-            type: str
-            required: true
-          as:
-            description: AS number of the neighbor.
-            type: str
-            required: true
-          password:
-            description:
-              - Session password (TCP MD5), up to 80 bytes long. It must not contain quotation marks. With O(ovn_bgp_evpn), it must not contain whitespace
-                either.
-            type: str
       ovn_bgp_routers:
         description:
           - The routes to announce for each logical router, keyed by router name.

@@ -75,8 +75,21 @@ def own_interfaces(facts: Mapping[str, Any]) -> Iterator[Interface]:
                 yield ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}")
 
 
+def _check_neighbor_keys(given: Mapping[str, Any]) -> None:
+    """An unknown key is not quoted: without a space after `password:`, YAML makes the password part of the key."""
+    for key in ("address", "as"):
+        if key not in given:
+            raise InvalidBgpSetting(f"ovn_bgp_neighbors: {key} is missing. Each neighbor needs address and as.")
+    if set(given) - {"address", "as", "password"}:
+        raise InvalidBgpSetting(
+            f"ovn_bgp_neighbors: the entry for {given['address']} has an unknown key. "
+            "The keys are address, as and password. Put a space after each colon, and quote the password."
+        )
+
+
 def nearby(given: Mapping[str, Any], own: Sequence[Interface]) -> tuple[Address, Optional[Interface]]:
     """The address of a neighbor, and that of the host in the same network."""
+    _check_neighbor_keys(given)
     try:
         neighbor = ipaddress.ip_address(str(given.get("address")))
     except ValueError:

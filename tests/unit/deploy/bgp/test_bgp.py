@@ -56,6 +56,12 @@ def plan(facts=None, northbound=None, southbound=None, **settings):
     return bgp_plan("h1", given[0], {**SETTINGS, **settings}, *given[1:])
 
 
+def test_unknown_key_of_a_neighbor_is_not_quoted():
+    (refusal,) = plan(neighbors=yaml.safe_load("[{address: 172.16.0.1, as: 1, password:hunter2}]"))["refusals"]
+    assert "the entry for 172.16.0.1 has an unknown key" in refusal
+    assert "hunter2" not in refusal
+
+
 def test_session_of_each_ip_version():
     found = plan()
     assert (found["refusals"], found["notes"], found["identifier"]) == ([], [], "172.16.0.11")
@@ -153,6 +159,8 @@ def test_router_in_another_network_is_a_note():
         ({"as": "0x1"}, "ovn_bgp_as: '0x1' is not an AS number"),
         ({"as": 2**32}, "ovn_bgp_as: 4294967296 is not an AS number"),
         ({"neighbors": []}, "ovn_bgp_neighbors is empty"),
+        ({"neighbors": [{"address": "172.16.0.1"}]}, "ovn_bgp_neighbors: as is missing"),
+        ({"neighbors": [{"as": 1}]}, "ovn_bgp_neighbors: address is missing"),
         ({"neighbors": [{"address": "tor1", "as": 65000}]}, "address: 'tor1' is not an IP address"),
         ({"neighbors": [{"address": "172.16.0.1", "as": "a"}]}, "ovn_bgp_neighbors: as: 'a' is not an AS number"),
         ({"neighbors": [{"address": "fe80::1", "as": 65000}]}, "Unnumbered sessions cannot announce"),
