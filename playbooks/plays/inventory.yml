@@ -34,6 +34,14 @@
             given:
               groups: "{{ groups }}"
               variables: "{{ groups['all'] | map('extract', hostvars) | map('select', 'match', 'ovn_') | flatten | unique }}"
+              key_paths: >-
+                {%- set paths = [] -%}
+                {%- for variables in groups['all'] | map('extract', hostvars) -%}
+                {%-   for name in variables | select('match', __ovn_key_path_names) -%}
+                {%-     set _ = paths.append({name: variables[name] | default('') | string}) -%}
+                {%-   endfor -%}
+                {%- endfor -%}
+                {{ paths }}
               run:
                 hosts: "{{ ansible_play_hosts_all if ansible_limit is defined else groups['all'] }}"
                 limit: "{{ ansible_limit | default('') }}"
@@ -48,6 +56,9 @@
                 patterns: "{{ query('ansible.builtin.vars', *__ovn_pools, default='') }}"
           run_once: true
           vars:
+            # Reading a variable runs its lookups, so the pattern must not match the user's own variables.
+            __ovn_key_path_names: >-
+              ovn_((tls|pki|pki_import|databases|northd|relay|controller_tls|vtep)_(private_key|certificate|ca_cert)|kubernetes_kubeconfig)$
             __ovn_pools: "{{ __ovn_patterns | default({}) }}"
             __ovn_modes: >-
               {{ (groups['ovn_central'] | default([]))[:1] | map('extract', hostvars) | map(attribute='ovn_databases_mode', default='raft') | list }}

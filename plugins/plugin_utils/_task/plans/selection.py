@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 from ansible import constants
 from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.loader import lookup_loader
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.key_paths import misplaced_secrets
 
 from .inventory import inventory_names
 
@@ -45,9 +46,18 @@ class Run(NamedTuple):
     changes_trial_site: bool = False
 
 
-def inventory(groups: Groups, variables: Iterable[str], run: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the misspelled names, or else the first reason why the playbook cannot run."""
+def inventory(
+    groups: Groups, variables: Iterable[str], run: Mapping[str, Any], key_paths: Iterable[Mapping[str, str]] = ()
+) -> dict[str, Any]:
+    """Return the misspelled names and misplaced secrets, or else the first reason why the playbook cannot run.
+
+    :param key_paths: the hosts' variables for the paths of keys, certificates and the kubeconfig.
+    """
     result = inventory_names(groups, variables)
+    misplaced: set[str] = set()
+    for settings in key_paths:
+        misplaced.update(misplaced_secrets(settings))
+    result["refusals"] += sorted(misplaced)
     if not result["refusals"]:
         result["refusals"] = list(islice(_refusals(groups, Run(**run)), 1))
     return result
