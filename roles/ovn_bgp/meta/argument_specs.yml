@@ -18,17 +18,25 @@ argument_specs:
         description: AS number of this site. Required.
         type: str
         default: ""
-      # Without "options": Ansible's messages about suboptions quote the entry, including its password. The role checks the keys itself.
       ovn_bgp_neighbors:
-        description:
-          - The fabric switches (BGP peers). Each session carries routes of the same IP version as the neighbor's address. Required.
-          - C(address) is the neighbor's address. It must be in the same subnet as the host and a router's external port. Required.
-          - C(as) is the neighbor's AS number. Required.
-          - C(password) is the session password (TCP MD5), up to 80 bytes long. It must not contain quotation marks. With O(ovn_bgp_evpn), it must not
-            contain whitespace either.
+        description: The fabric switches (BGP peers). Each session carries routes of the same IP version as the neighbor's address. Required.
         type: list
-        elements: dict
+        elements: raw # with dict, Ansible would validate the entries, and quote their passwords in its errors
         default: []
+        options:
+          address:
+            description: Address of the neighbor. It must be in the same subnet as the host and a router's external port.
+            type: str
+            required: true
+          as:
+            description: AS number of the neighbor.
+            type: str
+            required: true
+          password:
+            description:
+              - Session password (TCP MD5), up to 80 bytes long. It must not contain quotation marks. With O(ovn_bgp_evpn), it must not contain whitespace
+                either.
+            type: str
       ovn_bgp_routers:
         description:
           - The routes to announce for each logical router, keyed by router name.
@@ -65,3 +73,11 @@ argument_specs:
           - FRR cannot ignore routes above the limit. Instead, it closes the session and retries every minute.
         type: int
         default: 0
+      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md has the defaults of the shared variables.
+      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS."}
+      ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key."}
+      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate."}
+      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate."}
+      ovn_nb_remotes: {type: list, elements: str, description: "Shared variable. Northbound addresses."}
+      ovn_sb_admin_remotes: {type: list, elements: str, description: "Shared variable. Addresses of the unrestricted Southbound."}
+      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages."}

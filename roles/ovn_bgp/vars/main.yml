@@ -98,8 +98,10 @@ __ovn_bgp_without_passwords: >-
 
 # Messages about wrong variables. The plan finds the others.
 __ovn_bgp_complaints: "{{ __ovn_bgp_rules | rejectattr('holds') | map(attribute='message') | list }}"
-__ovn_bgp_passwords: "{{ ovn_bgp_neighbors | map(attribute='password', default='') | map('string') | list }}"
+__ovn_bgp_passwords: "{{ ovn_bgp_neighbors | select('mapping') | map(attribute='password', default='') | map('string') | list }}"
 __ovn_bgp_rules:
+  - holds: "{{ ovn_bgp_neighbors | reject('mapping') | length == 0 }}"
+    message: "ovn_bgp_neighbors: each entry must be a dictionary with address, as and optionally password."
   - holds: "{{ not __ovn_bgp_connects or ansible_facts['os_family'] is undefined or 'evpn' in __ovn_names_own.features }}"
     message: "ovn_bgp_evpn: not supported on the distribution of this host. Remove the variable."
   - holds: "{{ __ovn_bgp_passwords | select('search', '[\"\\n]') | length == 0 }}"

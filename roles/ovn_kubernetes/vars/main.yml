@@ -63,8 +63,7 @@ __ovn_kubernetes_rules:
     message: The role ovn_kubernetes needs Debian or Ubuntu. Remove the hosts from the group ovn_kubernetes.
   - holds: "{{ not __ovn_kubernetes_is_central or lookup('ansible.builtin.first_found', [ovn_kubernetes_kubeconfig or '/-'], errors='ignore') is truthy }}"
     message: >-
-      ovn_kubernetes_kubeconfig: the file '{{ ovn_kubernetes_kubeconfig }}' does not exist on the machine that runs Ansible. Set the path of the
-      controller's kubeconfig for the central hosts.
+      ovn_kubernetes_kubeconfig: the file does not exist on the control node. Set the path of the controller's kubeconfig for the central hosts.
   - holds: "{{ not __ovn_kubernetes_is_node or ('ovn_chassis' in group_names and ovn_controller_cni | default(false) | bool) }}"
     message: "{{ inventory_hostname }} is in the group ovn_kubernetes, so it must be in the group ovn_chassis and have ovn_controller_cni: true."
   - holds: "{{ not __ovn_kubernetes_is_node or ovn_kubernetes_node is match('[a-z0-9][a-z0-9.-]*$') }}"

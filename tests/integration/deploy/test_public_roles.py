@@ -144,6 +144,14 @@ def test_key_in_place_of_its_path_is_refused_and_not_printed(directory):
         assert "MARKER" not in output
 
 
+def test_password_in_a_nested_list_is_not_printed(directory):
+    (directory / "secret.yml").write_text(yaml.safe_dump({"neighbors": [{"password": "MARKER"}]}))
+    play = play_of("ovn_bgp", {"ovn_bgp_neighbors": ["{{ neighbors }}"]}, vars_files=["secret.yml"])
+    output = run_plays(directory, {"bgp": play}, options=["-vvv"])["bgp"]
+    assert "each entry must be a dictionary" in output
+    assert "MARKER" not in output
+
+
 @pytest.mark.nightly
 def test_serial(directory):
     outputs = run_plays(directory, {role: play_of(role, serial=2) for role in ROLES}, hosts=["h1", "h2", "h3"])

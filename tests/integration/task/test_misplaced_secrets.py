@@ -281,4 +281,5 @@ def test_role_validation_has_no_suboption_for_a_secret() -> None:
     for path in paths:
         for entry_point in yaml.load(path.read_text(), yaml.CSafeLoader)["argument_specs"].values():
             for name, variable in (entry_point.get("options") or {}).items():
-                assert not any(map(NAMES_A_SECRET.search, variable.get("options", ()))), name
+                if "dict" in (variable.get("type"), variable.get("elements")):  # others are only documented
+                    assert not any(map(NAMES_A_SECRET.search, variable.get("options", ()))), name

@@ -50,6 +50,14 @@ def test_shared_variables() -> None:
             assert documented[name] == f"`{literal[1] or literal[2]}`", name
 
 
+@pytest.mark.parametrize("defaults", sorted(ROOT.glob("roles/*/defaults/main.yml")), ids=lambda path: path.parts[-3])
+def test_roles_accept_their_shared_variables_as_parameters(defaults) -> None:
+    role = defaults.parts[-3]
+    options = yaml.safe_load(_texts(f"roles/{role}/meta/argument_specs.yml"))["argument_specs"]["main"]["options"]
+    read = set(re.findall(r"\b(ovn_\w+) \| default\(", _texts(f"roles/{role}/[dv]*/*.yml")))
+    assert read & set(_shared()) <= set(options)
+
+
 def test_remotes() -> None:
     """The default ports of remotes."""
     documented = {name.strip("`"): default for name, default, _dummy in _table("Shared variables")}

@@ -62,7 +62,7 @@ def test_modules_are_documented(documentation: dict[str, Any]) -> None:
 def test_role_documents_its_variables(role: str) -> None:
     defaults = _yaml(f"roles/{role}/defaults/main.yml")
     options = _yaml(f"roles/{role}/meta/argument_specs.yml")["argument_specs"]["main"]["options"]
-    assert set(defaults) == set(options)
+    assert set(defaults) == {name for name in options if name.startswith(f"{role}_")}
     assert all(name.startswith(f"{role}_") for name in defaults)
     for name, option in options.items():
         assert option.get("description"), name
@@ -70,6 +70,15 @@ def test_role_documents_its_variables(role: str) -> None:
         if "default" in option:
             assert option["default"] == defaults[name], name
         assert not option.get("required"), f"{name} is required and has a default"
+
+
+@pytest.mark.parametrize("role", ROLES)
+def test_readme_passes_only_listed_parameters(role: str) -> None:
+    """Ansible refuses a role parameter that the argument specs do not list."""
+    options = _yaml(f"roles/{role}/meta/argument_specs.yml")["argument_specs"]["main"]["options"]
+    readme = (ROOT / "roles" / role / "README.md").read_text()
+    [play] = load_yaml(readme.split("```yaml\n")[1].split("```")[0])
+    assert set(play["roles"][-1]) - {"role"} <= set(options)
 
 
 @pytest.mark.parametrize("role", ROLES)

@@ -52,7 +52,8 @@ def outputs(directory: Path, tasks: list[dict[str, Any]]) -> list[str]:
         "tasks": tasks,
     }
     (directory / "play.yml").write_text(yaml.safe_dump([play]))
-    [(status, output)] = run_playbooks(directory, [["play.yml", "--diff", "-v"]])
+    (directory / "hosts").write_text("[ovn_central]\nc1\n")
+    [(status, output)] = run_playbooks(directory, [["-ihosts", "play.yml", "--diff", "-v"]])
     assert status == 0, output
     return output.split("TASK [")[1:]
 
@@ -67,7 +68,7 @@ def test_refusals_show_no_password(tmp_path: Path, monkeypatch: pytest.MonkeyPat
         {"ovn_bgp_neighbors": [{"password": f"{{{{ passwords[{number}] }}}}"}], "ovn_bgp_evpn": case[1]}
         for number, case in enumerate(PASSWORDS)
     ]
-    tasks = [{**task("main.yml", "Check the passwords"), "vars": variables} for variables in given]
+    tasks = [{**task("main.yml", "Check the groups, the passwords"), "vars": variables} for variables in given]
     monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
     (tmp_path / "lines").write_text("password correct horse\n")
     for program, file, daemon in (("bird", "configure.yml", "BIRD"), ("vtysh", "evpn/configure.yml", "FRR")):
