@@ -58,7 +58,7 @@ until file=$database-$(date -u +%Y%m%dT%H%M%SZ).db.gz && [ ! -e "../$file" ]; do
 gzip -nc plain >"$file"
 gzip -dc "$file" | cmp - plain
 sha256sum "$file" >"$file.sha256"
-sync "$file" "$file.sha256"
+sync --data "$file" "$file.sha256" # without --data, the Rust sync of Ubuntu flushes all file systems
 mv "$file.sha256" "$file" ..
 cd ..
 echo "$directory/$file"

@@ -89,6 +89,22 @@ def test_owner_of_the_directory_cannot_redirect_a_backup(host: DatabaseHost, mon
     assert len(files(host)) == 1
 
 
+def test_only_the_backup_is_flushed(host: DatabaseHost, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The Rust sync of Ubuntu 26.04 ignores its files without --data, and waits for all file systems."""
+    flushed = host.directory / "flushed"
+    sync = host.directory / "bin" / "sync"
+    sync.parent.mkdir()
+    sync.write_text(
+        f'#!/bin/sh\ncase $1 in -d | --data) shift; echo "$@" ;; *) echo all file systems ;; esac >> {flushed}\n'
+    )
+    sync.chmod(0o755)
+    monkeypatch.setenv("PATH", str(sync.parent), prepend=os.pathsep)
+    done = back_up(host)
+    assert done.returncode == 0, done.stderr
+    (backup,) = files(host)
+    assert flushed.read_text() == f"{backup.name} {backup.name}.sha256\n"
+
+
 def test_the_leader_makes_no_backup(directory: Path) -> None:
     hosts = cluster(directory, SCHEMA, 3)
     try:
