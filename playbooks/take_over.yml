@@ -72,7 +72,7 @@
   strategy: ansible.builtin.linear
   become: true
   any_errors_fatal: true
-  vars: {__ovn_packages_apt: {lock_timeout: 600, policy_rc_d: 101}} # Debian would start the daemons
+  vars: {__ovn_packages_apt: {policy_rc_d: 101}} # Debian would start the daemons
   vars_files: [vars/take_over.yml, vars/together.yml]
   tasks:
     - name: Install the packages, without starting their daemons

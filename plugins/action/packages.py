@@ -6,13 +6,32 @@
 
 from __future__ import annotations
 
+import time
+from collections.abc import Callable
 from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import PackageManager
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import (
+    LOCK_TIMEOUT,
+    PackageManager,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.managers import MANAGERS
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import run_action
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.screen import is_read_by_people
+
+_LONGEST_PAUSE = 10  # seconds between two attempts
+
+
+class _StillLocked(Exception):
+    """Another program has held a lock of the package manager for too long."""
+
+
+def _is_locked(result: dict[str, Any]) -> bool:
+    if not result.get("failed"):
+        return False
+    return any(manager.is_locked(result) for manager in MANAGERS.values())
 
 
 class ActionModule(ActionBase):
@@ -27,20 +46,55 @@ class ActionModule(ActionBase):
         step = self._task.args.get("step", "install")
         if step == "install" and not boolean(self._variable("ovn_manage_packages", True), strict=False):
             return {**result, "changed": False}
-        result.update(self._execute_module(task_vars=task_vars))
+        # Otherwise needrestart would restart OVN's daemons on all hosts at once, and messages could be translated.
+        self._task.environment = [*self._environments(), {"NEEDRESTART_SUSPEND": "1", "LANGUAGE": "C"}]
+        try:
+            return {**result, **self._run_all_modules(step)}
+        except _StillLocked as e:
+            return {**result, "failed": True, "msg": str(e)}
+
+    def _run_all_modules(self, step: str) -> dict[str, Any]:
+        result = self._when_unlocked(lambda: self._execute_module(task_vars=self._variables))
         if result.get("failed"):
             return result
         manager = MANAGERS[result["manager"]]
-        # Otherwise needrestart would restart OVN's daemons on all hosts at once.
-        self._task.environment = [*self._environments(), {"NEEDRESTART_SUSPEND": "1"}]
         if step == "refresh":
             result.update(self._refresh(manager, optional=False), changed=False)
+        elif step == "upgrade":
+            options = self._package_options(manager, self._task.args.get("names", []), without_daemons=False)
+            result.update(self._run_package(options))
         elif step == "install" and result["missing"]:
             refusal = self._second_release(result["releases"])
             if refusal:
                 return {**result, "failed": True, "msg": refusal}
             result.update(self._install(manager, result["missing"]))
         return result
+
+    def _when_unlocked(self, run_module: Callable[[], dict[str, Any]]) -> dict[str, Any]:
+        """Run a module, and repeat it while another program holds a lock of the package manager.
+
+        :raises _StillLocked: the time limit has passed.
+        """
+        result = dict(run_module())
+        if not _is_locked(result):
+            return result
+        host = self._task.delegate_to or self._variables["inventory_hostname"]
+        limit = int(self._task.args.get("lock_timeout", LOCK_TIMEOUT))
+        if is_read_by_people() and not self._task.no_log:
+            self._display.display(f"  {host}: waiting up to {limit} seconds for another program that manages packages")
+        deadline = time.monotonic() + limit
+        pause = 1
+        while time.monotonic() < deadline:
+            time.sleep(pause)
+            pause = min(2 * pause, _LONGEST_PAUSE)
+            result = dict(run_module())
+            if not _is_locked(result):
+                return result
+        raise _StillLocked(
+            f"{host}: another program still holds the package manager's lock after {limit} seconds. "
+            "Wait until it has finished, and run the playbook again. Do not delete the lock file. "
+            f"The last attempt: {printable(' '.join(result['msg'].split()))}"
+        )
 
     def _variable(self, name: str, default: Any) -> Any:
         return self._templar.template(self._variables.get(name, default))
@@ -67,15 +121,18 @@ class ActionModule(ActionBase):
             "Set both in the inventory to the installed releases. To change to newer ones, run northbound.ovn.upgrade."
         )
 
-    def _install(self, manager: PackageManager, names: list[str]) -> dict[str, Any]:
-        """Install packages, if need be with the preset. After a failure it stays, for half-installed packages."""
-        without_daemons = boolean(self._task.args.get("without_daemons", False))
-        options = {
+    def _package_options(self, manager: PackageManager, names: list[str], without_daemons: bool) -> dict[str, Any]:
+        return {
             **manager.install_options(without_daemons),
             **self._variable(f"__ovn_packages_{manager.name}", {}),
             "name": names,
             "state": "present",
         }
+
+    def _install(self, manager: PackageManager, names: list[str]) -> dict[str, Any]:
+        """Install packages, if need be with the preset. After a failure it stays, for half-installed packages."""
+        without_daemons = boolean(self._task.args.get("without_daemons", False))
+        options = self._package_options(manager, names, without_daemons)
         if not without_daemons or self._task.check_mode:
             return self._install_with_retry(manager, options)
         added = self._run_step("add_preset")
@@ -110,11 +167,13 @@ class ActionModule(ActionBase):
 
     def _refresh(self, manager: PackageManager, optional: bool) -> dict[str, Any]:
         call = manager.refresh_call(optional)
-        return dict(self._execute_module(call.name, call.options, task_vars=self._variables))
+        return self._when_unlocked(
+            lambda: self._execute_module(call.name, dict(call.options), task_vars=self._variables)
+        )
 
     def _run_step(self, step: str) -> dict[str, Any]:
         return dict(self._execute_module(module_args={"step": step}, task_vars=self._variables))
 
     def _run_package(self, options: dict[str, Any]) -> dict[str, Any]:
         """Run `ansible.builtin.package`, which chooses the module for the host."""
-        return run_action(self, "ansible.legacy.package", options, self._variables)
+        return self._when_unlocked(lambda: run_action(self, "ansible.legacy.package", options, self._variables))

@@ -12,6 +12,7 @@ version_added: 1.0.0
 description:
   - Finds the missing packages with one short command, and installs them with C(ansible.builtin.package). If the package
     lists lack them, it updates the lists and tries again. C(needrestart) restarts no daemon meanwhile.
+  - Waits while another program, such as C(unattended-upgrades), holds a lock of the package manager.
   - Fails if the host would get a second release of OVN or Open vSwitch.
   - Installs nothing if the variable C(ovn_manage_packages) is false.
 author:
@@ -31,11 +32,16 @@ options:
       - V(install) installs the missing packages. The playbooks C(upgrade) and C(remove) use the other steps, which
         ignore C(ovn_manage_packages).
       - V(remove) removes the packages. It fails if another package needs one of them.
+      - V(upgrade) passes all O(names) to C(ansible.builtin.package), so each name can include a version.
       - V(refresh) updates the package lists. This does not count as a change.
       - V(add_preset) keeps the new units of a chassis disabled, until V(remove_preset) or a restart of the host.
     type: str
     default: install
-    choices: [install, remove, refresh, add_preset, remove_preset]
+    choices: [install, remove, upgrade, refresh, add_preset, remove_preset]
+  lock_timeout:
+    description: How long to wait for a lock of C(apt), C(dpkg) or C(rpm), in seconds.
+    type: int
+    default: 600
 extends_documentation_fragment:
   - northbound.ovn._attributes
 seealso:
@@ -78,7 +84,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run import run_checked
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages import preset
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import PackageError
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import LOCK_TIMEOUT, PackageError
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.managers import host_manager
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
@@ -118,8 +124,9 @@ def main() -> None:
             "step": {
                 "type": "str",
                 "default": "install",
-                "choices": ["install", "remove", "refresh", "add_preset", "remove_preset"],
+                "choices": ["install", "remove", "upgrade", "refresh", "add_preset", "remove_preset"],
             },
+            "lock_timeout": {"type": "int", "default": LOCK_TIMEOUT},
         },
         supports_check_mode=True,
     )

@@ -13,10 +13,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Optional
 
 from ..._base.program.run import Run, run_checked
-from .manager import LOCK_TIMEOUT, SOURCES, ModuleCall, PackageError, PackageManager, choose
+from .manager import SOURCES, ModuleCall, PackageError, PackageManager, choose
 
 _FIELDS = "${source:Package} ${Package} ${db:Status-Want} ${db:Status-Status} ${Version}\n"
 _VERSION = re.compile(r"^ (?:\*\*\*|   ) (\S+) -?\d+")
+_LOCKED = re.compile("Could not get lock|locked by another process")  # the messages of apt and of dpkg
+# The packages action waits for locks. The apt module passes its limit to apt-get only from ansible-core 2.19, and even
+# then does not wait for the lock of the downloads.
+_NO_WAIT = {"lock_timeout": 0}
 _UNITS = {"B": 1, "kB": 1000, "MB": 1000**2, "GB": 1000**3}
 
 
@@ -37,21 +41,24 @@ class Apt(PackageManager):
         return ["dpkg-query", "--show", "--showformat=${db:Status-Status} ${Package}\\n", *patterns]
 
     def install_options(self, without_daemons: bool) -> dict[str, Any]:
-        options = {"lock_timeout": LOCK_TIMEOUT}
+        options = dict(_NO_WAIT)
         if without_daemons:
             options["policy_rc_d"] = 101
         return options
 
     def refresh_call(self, optional: bool) -> ModuleCall:
-        options: dict[str, Any] = {"update_cache": True}
+        options: dict[str, Any] = {"update_cache": True, **_NO_WAIT}
         if optional:
-            options.update(update_cache_retries=2, lock_timeout=LOCK_TIMEOUT)
+            options["update_cache_retries"] = 2
         return ModuleCall("ansible.legacy.apt", options)
 
     def is_unavailable(self, result: Mapping[str, Any]) -> bool:
         return bool(
             re.search("No package (matching|.* available)|Unable to fetch some archives", str(result.get("msg")))
         )
+
+    def is_locked(self, result: Mapping[str, Any]) -> bool:
+        return bool(_LOCKED.search(str(result.get("msg"))))
 
     def sources_remedy(self, host: str) -> str:
         return f"Correct /etc/apt/sources.list.d, the network or the name server of {host}"

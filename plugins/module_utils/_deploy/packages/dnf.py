@@ -44,6 +44,10 @@ class Dnf(PackageManager):
     def is_unavailable(self, result: Mapping[str, Any]) -> bool:
         return bool(re.search("No package (matching|.* available)", f"{result.get('msg')} {result.get('failures')}"))
 
+    def is_locked(self, result: Mapping[str, Any]) -> bool:
+        # dnf waits by itself, and rpm only on a terminal.
+        return bool(re.search("transaction lock .*Resource temporarily unavailable", str(result.get("msg"))))
+
     def sources_remedy(self, host: str) -> str:
         return (
             "Add the package source (see docs/reference/status.md), "

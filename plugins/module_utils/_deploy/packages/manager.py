@@ -62,6 +62,10 @@ class PackageManager(ABC):
         """Return whether `ansible.builtin.package` has failed because the package sources lack a package."""
 
     @abstractmethod
+    def is_locked(self, result: Mapping[str, Any]) -> bool:
+        """Return whether a module has failed because another program holds a lock of the package manager."""
+
+    @abstractmethod
     def sources_remedy(self, host: str) -> str:
         """Return the remedy for an unavailable package, as the beginning of a sentence."""
 

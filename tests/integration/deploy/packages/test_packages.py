@@ -12,13 +12,13 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
+from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, run_playbooks
 
 # Replaces the modules apt and dnf. Only updated lists have the package "late", and none have "unknown".
 MODULE = """\
 import json, os
 from ansible.module_utils.basic import AnsibleModule
-names = "name state lock_timeout policy_rc_d update_cache update_cache_retries".split()
+names = "name state lock_timeout policy_rc_d update_cache update_cache_retries only_upgrade install_recommends".split()
 module = AnsibleModule({name: {"type": "raw"} for name in names}, supports_check_mode=True)
 options = {name: value for name, value in module.params.items() if value is not None}
 assert os.environ["NEEDRESTART_SUSPEND"] == "1"
@@ -38,11 +38,22 @@ PROGRAMS = {
     "apt": {"dpkg-query": "echo installed ovn-host; echo config-files new", "apt-get": "", "apt-cache": "", "dpkg": ""},
     "dnf": {"rpm": "echo installed ovn25.03; echo installed ovn25.03-host; echo installed openvswitch3.5", "dnf": ""},
 }
-OPTIONS = {"state": "present", "lock_timeout": 600}
+APT_OPTIONS = {"state": "present", "lock_timeout": 0}
+DNF_OPTIONS = {"state": "present", "lock_timeout": 600}
 
 
 def task(names: list[str], options: dict[str, Any] | None = None, **keywords: Any) -> dict[str, Any]:
     return {"northbound.ovn.packages": {"names": names, **(options or {})}, **keywords}
+
+
+def upgrade_task() -> dict[str, Any]:
+    """Return the task with which the upgrade playbook installs packages."""
+    [step] = yaml.safe_load((ROOT / "playbooks/tasks/upgrade_apt.yml").read_text())
+    packages = [
+        {"name": "ovn-host", "source": "ovn", "offered": "25.03.1-1"},
+        {"name": "openvswitch-switch", "source": "openvswitch", "offered": "3.5.1-1"},
+    ]
+    return {**step, "vars": {**step["vars"], "__ovn_releases": {"packages": packages}}}
 
 
 def play(directory: Path, facts: dict[str, str], **tasks: dict[str, Any]) -> dict[str, Any]:
@@ -86,13 +97,15 @@ def test_apt(directory: Path) -> None:
         late=task(["late"]),
         unknown=task(["unknown"]),
         removed=task(["ovn-host", "new"], {"step": "remove"}),
+        upgraded=upgrade_task(),
     )
-    assert [name for name, result in results.items() if result["failed"]] == ["unknown"], results
-    assert [name for name, result in results.items() if result["changed"]] == ["new", "checked", "late", "removed"]
+    assert [name for name, result in results.items() if result.get("failed")] == ["unknown"], results
+    changed = [name for name, result in results.items() if result["changed"]]
+    assert changed == ["new", "checked", "late", "removed", "upgraded"]
     assert results["complete"]["calls"] == []
     assert results["unmanaged"]["commands"] == []
-    assert results["new"]["calls"] == [{**OPTIONS, "name": ["new"], "policy_rc_d": 101}]
-    assert results["checked"]["calls"] == [{**OPTIONS, "name": ["late"], "policy_rc_d": 101}]
+    assert results["new"]["calls"] == [{**APT_OPTIONS, "name": ["new"], "policy_rc_d": 101}]
+    assert results["checked"]["calls"] == [{**APT_OPTIONS, "name": ["late"], "policy_rc_d": 101}]
     assert [call.get("name") for call in results["late"]["calls"]] == [["late"], None, ["late"]]
     assert results["unknown"]["msg"] == (
         "unknown: not installed, because the host's package sources do not provide them (One source is unreachable; "
@@ -100,6 +113,11 @@ def test_apt(directory: Path) -> None:
         "or install the packages yourself and set ovn_manage_packages: false."
     )
     assert results["removed"]["commands"][-1] == "dpkg --purge ovn-host"
+    upgrade_options = {**APT_OPTIONS, "only_upgrade": True, "install_recommends": False, "policy_rc_d": 101}
+    assert results["upgraded"]["calls"] == [
+        {**upgrade_options, "name": ["openvswitch-switch=3.5.1-1"]},
+        {**upgrade_options, "name": ["ovn-host=25.03.1-1"]},
+    ]
 
 
 @pytest.mark.slow
@@ -115,7 +133,7 @@ def test_dnf(directory: Path) -> None:
     )
     assert [name for name, result in results.items() if result["failed"]] == ["second", "unknown"], results
     assert [name for name, result in results.items() if result["changed"]] == ["same", "unrelated"]
-    assert results["same"]["calls"] == [{**OPTIONS, "name": ["ovn25.03-central"]}]
+    assert results["same"]["calls"] == [{**DNF_OPTIONS, "name": ["ovn25.03-central"]}]
     assert results["second"]["calls"] == []
     assert 'h1 has ovn25.03, but ovn_release is "26.03" and' in results["second"]["msg"]
     assert "Add the package source" in results["unknown"]["msg"]
