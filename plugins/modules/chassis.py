@@ -40,6 +40,8 @@ options:
       - V(present) sets the keys that are given.
       - V(absent) removes all keys that ovn-controller reads, except C(system-id) and C(hostname), which Open vSwitch
         itself uses. Keys in O(external_ids) still get the values that are given there. Bridges are kept.
+      - V(absent) also removes C(other_config:flow-restore-wait) if ovn-controller has set it. With this key,
+        Open vSwitch would forward nothing after its next start.
       - Before you remove the keys, stop ovn-controller gracefully (C(ovn-appctl -t ovn-controller exit)), so that it
         removes its rows from the Southbound.
     type: str

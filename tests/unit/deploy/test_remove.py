@@ -146,6 +146,21 @@ def test_recorded_items() -> None:
     assert removal_plan({"h1": host()}, SETTINGS, {"h1": []}, {"h1": []}, {"h1": recorded})["refusals"]
 
 
+@pytest.mark.parametrize(
+    ("keys", "is_removed"),
+    [
+        ({**MAPPED, "ovn-managed-flow-restore-wait": "true"}, True),
+        ({"ovn-managed-flow-restore-wait": "true"}, True),  # the host is no longer a chassis
+        (MAPPED, False),
+    ],
+)
+def test_flow_restore_wait_is_removed_only_if_ovn_has_set_it(keys: dict[str, str], is_removed: bool) -> None:
+    reply = json.loads(switch(keys)[0])
+    reply[-1]["rows"][0]["other_config"] = ["map", [["flow-restore-wait", "true"]]]
+    parts = plan(host(links=["[]"], switch=[json.dumps(reply)]), SETTINGS)["hosts"]["h1"]
+    assert ("flow-restore-wait" in parts["settings"]) is is_removed
+
+
 def test_connected_site() -> None:
     assert "connected to other sites" in plan(host(units=["ovn-ic.service"]), CONFIRMED)["refusals"][0]
 

@@ -12,6 +12,7 @@ from typing import Any
 
 from ..._base.errors import Conflict
 from ..._base.ovsdb.client import map_mutations
+from ..ovs.controller_status import RESTORE_WAIT, RESTORE_WAIT_MARK
 from ..ovs.snapshot import Attempt, OvsSnapshot, notify
 from . import controller_keys as model
 from .bridges import plan as plan_bridges
@@ -42,7 +43,7 @@ class KeyPlan:
 
 def removal_keys(current: Mapping[str, str]) -> dict[str, str | None]:
     """Return the keys to remove with a chassis: those of ovn-controller that Open vSwitch does not use too."""
-    names = []
+    names = [RESTORE_WAIT_MARK]
     for key in model.KEYS:
         if not key.foreign:
             names += [key.key, key.record]
@@ -141,12 +142,19 @@ def attempt(
     operations += stale_patches(now, step.applied(current))
     if operations:
         operations += notify()
-    if step.mutations:
-        operations.insert(0, {"op": "mutate", "table": "Open_vSwitch", "where": [], "mutations": step.mutations})
+    mutations = step.mutations
+    state_before = {"external_ids": step.before, "bridges": before}
+    state_after = {"external_ids": step.after, "bridges": after}
+    if RESTORE_WAIT_MARK in step.delete and RESTORE_WAIT in now.root["other_config"]:
+        mutations += map_mutations("other_config", now.root["other_config"], {RESTORE_WAIT: None})
+        state_before["other_config"] = {RESTORE_WAIT: now.root["other_config"][RESTORE_WAIT]}
+        state_after["other_config"] = {}
+    if mutations:
+        operations.insert(0, {"op": "mutate", "table": "Open_vSwitch", "where": [], "mutations": mutations})
     return Attempt(
         [*now.guards, *operations] if operations else [],
-        {"external_ids": step.before, "bridges": before},
-        {"external_ids": step.after, "bridges": after},
+        state_before,
+        state_after,
         {**now.root, "external_ids": step.applied(current), "others": others},
     )
 

@@ -15,6 +15,11 @@ from .interfaces import everything, is_gone, replaced
 
 Row = Mapping[str, Any]
 
+# With this key of other_config, a new ovs-vswitchd forwards nothing until the key is removed. In some releases, the
+# ovn-controller of a gateway chassis keeps it set, also after it exits, and marks this in external_ids.
+RESTORE_WAIT = "flow-restore-wait"
+RESTORE_WAIT_MARK = "ovn-managed-flow-restore-wait"
+
 
 class TunnelEndpoint(NamedTuple):
     """A tunnel type and address of a chassis."""
@@ -77,7 +82,7 @@ def local_status(client: Client) -> LocalStatus:
     return LocalStatus(
         external_ids=keys,
         offloads=other_config.get("hw-offload", "").lower() == "true",
-        restore_wait=other_config.get("flow-restore-wait", "").lower() == "true",
+        restore_wait=other_config.get(RESTORE_WAIT, "").lower() == "true",
         bridges=sorted(datapaths),
         datapath=datapaths.get(integration_bridge(keys)),
         interfaces=[

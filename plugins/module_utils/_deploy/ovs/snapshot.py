@@ -39,7 +39,7 @@ class OvsSnapshot:
 
 def read(client: Client, bridges: Iterable[str] = (), ports: Iterable[str] = ()) -> OvsSnapshot:
     """Read the root row and the existing bridges, ports and interfaces with these names."""
-    root = Select("Open_vSwitch", (), ("_uuid", "external_ids"))
+    root = Select("Open_vSwitch", (), ("_uuid", "external_ids", "other_config"))
     names = [("Bridge", bridge) for bridge in sorted(set(bridges))]
     for port in sorted(set(ports)):
         names += [("Port", port), ("Interface", port)]

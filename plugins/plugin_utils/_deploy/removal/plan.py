@@ -14,6 +14,10 @@ from fnmatch import fnmatch
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import offload, uplinks
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.controller_status import (
+    RESTORE_WAIT,
+    RESTORE_WAIT_MARK,
+)
 
 _REMOVED = ("units", "settings", "bridges", "ports", "files", "moved", "packages")
 _SHOWN = 10  # workloads of a host in a message
@@ -195,6 +199,8 @@ class _Switch:
         for key, value in self._other_config.items():
             if key.startswith("ovn-chassis-idx-") or value in certificates:
                 keys.append(key)
+        if RESTORE_WAIT_MARK in self._keys and RESTORE_WAIT in self._other_config:
+            keys.append(RESTORE_WAIT)
         keys += offload.added_keys(self._other_config)
         keys += [key for key in (offload.ADDED, offload.RESTART) if key in self._other_config]
         return keys

@@ -412,3 +412,25 @@ def test_external_ids_of_other_types(local: Local) -> None:
         "['true'] must be a string",
         code="invalid_value",
     )
+
+
+def test_removal_clears_only_the_flow_restore_wait_of_ovn(directory: Path) -> None:
+    """With this key, the remaining bridges would forward nothing after the next start of Open vSwitch."""
+    ovs = Ovsdb(directory, schemas("vswitch")[0])
+    removal = {"db": ovs.unix, "state": "absent"}
+    try:
+        ovs.ctl("set", "Open_vSwitch", ".", "other_config:flow-restore-wait=true", "other_config:vlan-limit=0")
+        assert not run_module("chassis", removal)["changed"]
+
+        ovs.ctl("set", "Open_vSwitch", ".", "external_ids:ovn-managed-flow-restore-wait=true")
+        assert not run_module("chassis", {"db": ovs.unix})["changed"]
+        for check in (True, False):
+            diff = run_module("chassis", removal, check=check, diff=True)["diff"]
+            assert diff["before"]["other_config"] == {"flow-restore-wait": "true"}
+            assert diff["after"]["other_config"] == {}
+        root = ovs.row("Open_vSwitch")
+        assert root["other_config"] == ["map", [["vlan-limit", "0"]]]
+        assert root["external_ids"] == ["map", []]
+        assert not run_module("chassis", removal)["changed"]
+    finally:
+        ovs.stop()
