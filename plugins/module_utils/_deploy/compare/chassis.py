@@ -15,7 +15,7 @@ from ..._base.ovsdb.connection import Tls
 from ..._base.program.run import Run
 from ..chassis import bridge_ports, bridges, controller_config, controller_options, ct_zone_range, offload, uplinks
 from ..difference import Difference, DifferenceKind
-from ..faults import controller_state, examination, uplink_findings
+from ..faults import boot_deadlock, controller_state, examination, uplink_findings
 from ..ovs import interfaces, snapshot
 from ..ovs.host import open_vswitch, running_version
 
@@ -75,6 +75,8 @@ def compare(
         state = controller_state.read(run, params, tls)
         for problem in examination.problems(state):
             differences.append(Difference(DifferenceKind.FAULT, "ovn-controller", problem))
+        for fault in boot_deadlock.check(run, state.local):
+            warnings.append(f"{wanted['system_id']}: {fault.message}")
         warnings += controller_config.overrides(
             controller_options.desired(wanted, wanted["system_id"]), state.local.external_ids
         )

@@ -86,7 +86,7 @@ def _is_consequence(site: CheckedSite, host: str, fault: Fault) -> bool:
 
 
 def _report_fault(report: HealthReport, host: str, fault: Fault, gateways: _Gateways) -> None:
-    if fault.code is Code.INGRESS_FILTER_UNKNOWN:
+    if fault.code in (Code.INGRESS_FILTER_UNKNOWN, Code.BOOT_DEADLOCK):
         report.warning(About.CHASSIS, fault, host)
         return
     severity = Severity.PROBLEM

@@ -1038,9 +1038,10 @@ def test_many_findings_leave_the_first_remedy_in_the_last_screen() -> None:
     assert summary[-1].startswith("more     32 more")
 
 
-def test_unknown_ingress_filter_is_no_problem() -> None:
+@pytest.mark.parametrize("code", ["ingress_filter_unknown", "boot_deadlock"])
+def test_finding_that_is_only_a_warning(code: str) -> None:
     hosts = site()
-    put(hosts, "h1.controller.findings", [finding("ingress_filter_unknown")])
+    put(hosts, "h1.controller.findings", [finding(code)])
     assert "OVN is healthy: no problems, 1 warning in what was checked." in report(hosts)["summary"]
 
 
