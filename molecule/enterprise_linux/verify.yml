@@ -5,6 +5,16 @@
 - name: Give the underlay bridges the new MAC addresses that lab hosts have after a restart
   ansible.builtin.import_playbook: ../../playbooks/deploy.yml
 
+- name: Verify that deploy accepts the owner that the start of Open vSwitch sets
+  hosts: ovn_chassis
+  gather_facts: false
+  tasks:
+    - name: Check that the system ID file still belongs to the daemons' user
+      ansible.builtin.stat:
+        path: /etc/openvswitch/system-id.conf
+      register: lab_system_id
+      failed_when: lab_system_id.stat.pw_name != 'openvswitch'
+
 # The order matters: each behavior continues with the result of the previous one.
 - name: Verify upgrades
   hosts: ovn_central[0]

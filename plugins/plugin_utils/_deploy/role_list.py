@@ -25,7 +25,7 @@ Render = Callable[[str, Mapping[str, Any], Sequence[Path]], str]
 Entry = Mapping[str, Any]
 
 _SOURCES = ("src", "template", "content", "base64", "link", "directory")
-_FILE_KEYS = ("path", *_SOURCES, "vars", "mode", "owner", "group", "secret", "restart")
+_FILE_KEYS = ("path", *_SOURCES, "vars", "mode", "owner", "group", "other_owner", "secret", "restart")
 _PATH = re.compile(r"(/+(?!\.\.?(/|$))[^/]+)+")
 _BOOLEANS = {"true": True, "yes": True, "on": True, "1": True, "false": False, "no": False, "off": False, "0": False}
 
@@ -78,7 +78,7 @@ class ListReader:
         sources = [key for key in _SOURCES if key in entry]
         if len(sources) > 1:
             raise InvalidValue(f"has {' and '.join(sources)}", option=entry["path"], remedy="keep one of them")
-        file = {key: entry[key] for key in ("owner", "group", "link") if key in entry}
+        file = {key: entry[key] for key in ("owner", "group", "other_owner", "link") if key in entry}
         file |= {key: _boolean(entry, key) for key in ("directory", "secret", "restart") if key in entry}
         file |= {"path": _path(entry["path"]), "mode": _mode(entry)}
         if "src" in entry:

@@ -12,7 +12,8 @@ __ovn_controller_list:
     - name: system_id
       removal: never
       files:
-        - {path: /etc/openvswitch/system-id.conf, content: "{{ ovn_controller_system_id }}\n"}
+        # On Enterprise Linux, each start of ovsdb-server gives all of /etc/openvswitch to the daemons' user.
+        - {path: /etc/openvswitch/system-id.conf, content: "{{ ovn_controller_system_id }}\n", other_owner: "{{ __ovn_names_own.user }}"}
 
     - name: dpdk
       wanted: "{{ ovn_controller_dpdk_devices is truthy or ovn_controller_dpdk_config is truthy }}"

@@ -33,9 +33,21 @@ def differences(file: ListedFile) -> list[Difference]:
     mode = stat.S_IMODE(status.st_mode)
     if mode != file.mode and not file.link:
         result.append(Difference(DifferenceKind.FILE_MODE, file.path, f"{mode:04o}"))
-    if (status.st_uid, status.st_gid) != owner_ids(file):
+    if not _has_accepted_owner(file, status):
         result.append(Difference(DifferenceKind.FILE_OWNER, file.path, f"{status.st_uid}:{status.st_gid}"))
     return result
+
+
+def _has_accepted_owner(file: ListedFile, status: os.stat_result) -> bool:
+    listed = owner_ids(file)
+    if listed and status.st_uid == listed[0]:
+        return status.st_gid == listed[1]
+    if not file.other_owner:
+        return False
+    try:
+        return status.st_uid == pwd.getpwnam(file.other_owner).pw_uid
+    except KeyError:
+        return False
 
 
 def has_content(file: ListedFile) -> bool:

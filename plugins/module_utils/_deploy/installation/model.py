@@ -27,7 +27,10 @@ class Removal(Enum):
 
 
 class ListedFile(NamedTuple):
-    """A regular file, a directory or a symbolic link. Without an owner or group, it has those of this process."""
+    """A regular file, a directory or a symbolic link. Without an owner or group, it has those of this process.
+
+    :param other_owner: a user who may own it instead, with any group.
+    """
 
     path: str
     mode: int = 0o644
@@ -38,6 +41,7 @@ class ListedFile(NamedTuple):
     directory: bool = False
     secret: bool = False
     restart: bool = True
+    other_owner: str = ""
 
     @property
     def has_source(self) -> bool:

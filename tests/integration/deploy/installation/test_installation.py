@@ -13,6 +13,10 @@ import stat
 import sys
 from pathlib import Path
 
+import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.files import differences
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.model import parse_list
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.role_list import ListReader
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
@@ -65,3 +69,26 @@ def test_lifecycle(tmp_path: Path) -> None:
 
 def test_missing_list_is_not_a_removal(tmp_path: Path) -> None:
     run_module("installation", {"records": str(tmp_path)}, fails="are missing: list")
+
+
+@pytest.mark.parametrize(
+    ("owners", "is_accepted"),
+    [
+        ({"owner": "daemon", "other_owner": OWNER["owner"]}, True),
+        ({"owner": "daemon", "other_owner": "bin"}, False),
+        ({"owner": "daemon", "other_owner": "no-such-user"}, False),
+        ({"owner": "daemon"}, False),
+        ({"owner": OWNER["owner"], "group": "daemon", "other_owner": OWNER["owner"]}, False),
+    ],
+)
+def test_other_owner(tmp_path: Path, owners: dict[str, str], is_accepted: bool) -> None:
+    """Only the named user may own the file instead, and its content is still compared."""
+    file = tmp_path / "system-id.conf"
+    entry = {"path": str(file), "content": "h1", **owners}
+    reader = ListReader({"role": "ovn_controller", "parts": [{"name": "main", "files": [entry]}]}, lambda *_: "")
+    [listed] = parse_list(reader.read()).parts[0].files
+    file.write_text("h1")
+    file.chmod(0o644)
+    assert (differences(listed) == []) is is_accepted
+    file.write_text("h2")
+    assert differences(listed) != []
