@@ -1,0 +1,11 @@
+---
+bugfixes:
+  - The ``deploy``, ``upgrade`` and ``remove`` playbooks wait up to ten minutes for the package manager's lock, with every supported ansible-core.
+  - The ``remove`` playbook and the ``chassis`` module with ``state=absent`` remove the ``flow-restore-wait`` key that ``ovn-controller`` has set. The key
+    stopped all forwarding after the next start of Open vSwitch.
+  - On Enterprise Linux, ``deploy`` no longer reports a change of ``system-id.conf`` after each start of Open vSwitch.
+  - With SELinux, the databases also start if ``/var/lib/ovn`` belongs to root and already has its label.
+  - On Ubuntu 26.04, a scheduled backup no longer flushes all file systems.
+minor_changes:
+  - The ``ovn_controller`` role and the ``deploy`` and ``health`` playbooks warn about a gateway chassis that can lose its network at boot, because it reaches
+    the Southbound through an Open vSwitch bridge.
