@@ -40,7 +40,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/together.yml]
+  vars_files: [vars/hosts.yml, vars/together.yml]
   tasks:
     - name: Remove the databases from Pacemaker
       when: __ovn_no_host_has_failed
@@ -109,7 +109,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/together.yml]
+  vars_files: [vars/hosts.yml, vars/together.yml]
   tasks:
     - name: Install keys on the members
       when: __ovn_no_host_has_failed
@@ -130,6 +130,7 @@
 - name: Convert the members, one host at a time
   hosts: ovn_central
   strategy: ansible.builtin.linear
+  vars_files: [vars/hosts.yml]
   serial: 1
   become: true
   gather_facts: false

@@ -119,6 +119,7 @@
 - name: Check the hardware VTEP settings
   hosts: "{{ groups['ovn_vtep'] | default([]) }}"
   strategy: ansible.builtin.linear
+  vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
   tasks:
@@ -284,7 +285,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/together.yml]
+  vars_files: [vars/hosts.yml, vars/together.yml]
   tasks:
     - name: Deploy the Southbound relays
       when: __ovn_no_host_has_failed

@@ -13,6 +13,7 @@
 - name: Check the settings
   hosts: "ovn_central{{ ':ovn_interconnect' if 'ovn_interconnect' in groups }}"
   strategy: ansible.builtin.linear
+  vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
   any_errors_fatal: true
@@ -36,7 +37,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/together.yml]
+  vars_files: [vars/hosts.yml, vars/together.yml]
   tasks:
     - name: Deploy the interconnection databases
       when: __ovn_no_host_has_failed
@@ -63,6 +64,7 @@
 - name: Select the gateways to other sites
   hosts: ovn_chassis
   strategy: ansible.builtin.linear
+  vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
   tasks:
@@ -77,7 +79,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/together.yml]
+  vars_files: [vars/hosts.yml, vars/together.yml]
   tasks:
     - name: Connect the site
       when: __ovn_no_host_has_failed

@@ -18,6 +18,7 @@
 - name: Plan the tunnels of each chassis
   hosts: ovn_chassis
   strategy: ansible.builtin.linear
+  vars_files: [vars/hosts.yml]
   become: true
   gather_facts: true
   gather_subset: ["!all", network]

@@ -46,7 +46,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/backups.yml, vars/central.yml, vars/together.yml]
+  vars_files: [vars/hosts.yml, vars/backups.yml, vars/central.yml, vars/together.yml]
   tasks:
     - name: Recreate the clusters
       when: __ovn_no_host_has_failed

@@ -49,7 +49,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/backups.yml, vars/remove.yml]
+  vars_files: [vars/hosts.yml, vars/backups.yml, vars/remove.yml]
   tasks:
     - name: Load the names of the distribution
       ansible.builtin.include_role:
@@ -135,7 +135,7 @@
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
-  vars_files: [vars/backups.yml, vars/remove.yml, vars/operation.yml]
+  vars_files: [vars/hosts.yml, vars/backups.yml, vars/remove.yml, vars/operation.yml]
   vars:
     __ovn_here: "{{ __ovn_removal.hosts[inventory_hostname] }}"
   tasks:

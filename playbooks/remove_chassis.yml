@@ -89,6 +89,7 @@
 - name: Remove the chassis
   hosts: "{{ ovn_host | default([]) }}"
   strategy: ansible.builtin.linear
+  vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
   tasks:

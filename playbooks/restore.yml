@@ -86,7 +86,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/backups.yml, vars/central.yml, vars/databases.yml, vars/together.yml]
+  vars_files: [vars/hosts.yml, vars/backups.yml, vars/central.yml, vars/databases.yml, vars/together.yml]
   tasks:
     - name: Restore the databases
       when: __ovn_no_host_has_failed

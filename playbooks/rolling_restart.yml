@@ -20,7 +20,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/operation.yml, vars/together.yml]
+  vars_files: [vars/hosts.yml, vars/operation.yml, vars/together.yml]
   tasks:
     - name: Restart ovn-northd
       when: __ovn_no_host_has_failed

@@ -73,7 +73,7 @@
   become: true
   any_errors_fatal: true
   vars: {__ovn_packages_apt: {policy_rc_d: 101}} # Debian would start the daemons
-  vars_files: [vars/take_over.yml, vars/together.yml]
+  vars_files: [vars/hosts.yml, vars/take_over.yml, vars/together.yml]
   tasks:
     - name: Install the packages, without starting their daemons
       when: __ovn_no_host_has_failed
@@ -143,7 +143,7 @@
   gather_facts: false
   any_errors_fatal: true
   serial: 1
-  vars_files: [vars/take_over.yml]
+  vars_files: [vars/hosts.yml, vars/take_over.yml]
   tasks:
     - name: Adopt the central hosts
       block:
@@ -166,7 +166,7 @@
   gather_facts: false
   any_errors_fatal: true
   serial: "{{ ovn_take_over_batch | default([1, '10%'], true) }}"
-  vars_files: [vars/databases.yml, vars/take_over.yml]
+  vars_files: [vars/hosts.yml, vars/databases.yml, vars/take_over.yml]
   module_defaults:
     northbound.ovn.controller_info: "{{ __ovn_names_identity }}"
   tasks:

@@ -18,6 +18,16 @@
       delegate_to: localhost
       vars: &local {ansible_connection: local, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
 
+    - name: Check that a run for one chassis warns too
+      ansible.builtin.command:
+        argv: "{{ ['ansible-playbook', lab_roles_playbook, '--limit=h1'] + lab_inventories }}"
+      register: lab_roles
+      changed_when: false
+      failed_when: lab_roles.rc != 0 or 'ovn_firewall_refuse' not in lab_roles.stderr
+      environment: "{{ lab_output }}"
+      delegate_to: localhost
+      vars: *local
+
     - name: Check that a chassis still reaches the unrestricted Southbound
       ansible.builtin.command:
         argv: [python3, /opt/lab/reach.py, "{{ hostvars['h1'].lab_mgmt_address }}", "{{ lab_mgmt_address }}", 16642/tcp]

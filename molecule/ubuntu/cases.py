@@ -139,7 +139,7 @@ def test_maintenance(site):
     site.playbook("drain_chassis -e ovn_host=h1")
     site.playbook("undrain_chassis -e ovn_host=h1")
     site.playbook("upgrade --check")
-    assert "OVN is up to date on h2" in site.playbook("deploy --limit h2")  # without ovn_address for h1
+    assert "Set ovn_address for h1" in site.playbook("deploy --limit h2", 2)  # as the manual says
 
 
 def test_remove_the_network(site):

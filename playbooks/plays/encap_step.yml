@@ -8,7 +8,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [../vars/databases.yml]
+  vars_files: [../vars/hosts.yml, ../vars/databases.yml]
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_names_northbound | combine({'sb_remotes': __ovn_names_southbound.remotes}) }}"
   tasks:

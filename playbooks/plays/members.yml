@@ -13,7 +13,7 @@
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
-  vars_files: [../vars/databases.yml, ../vars/members.yml]
+  vars_files: [../vars/hosts.yml, ../vars/databases.yml, ../vars/members.yml]
   tasks:
     - name: Refuse wrong variables
       block:
@@ -53,7 +53,6 @@
           ansible.builtin.include_role: # an import would define ovn_pki_ca_host for the check above
             name: northbound.ovn.ovn_pki
             tasks_from: require_ca
-          vars: {__ovn_names_may_be_unreachable: true} # lost hosts stay in this play
           when: __ovn_operation != 'remove' and ovn_tls | default(true) | bool
       rescue:
         - name: End with the reason

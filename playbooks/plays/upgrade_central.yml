@@ -26,7 +26,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [../vars/upgrade.yml, ../vars/together.yml]
+  vars_files: [../vars/hosts.yml, ../vars/upgrade.yml, ../vars/together.yml]
   tasks:
     - name: Install the packages on the central hosts
       when: __ovn_no_host_has_failed
@@ -107,7 +107,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [../vars/databases.yml, ../vars/upgrade.yml, ../vars/together.yml]
+  vars_files: [../vars/hosts.yml, ../vars/databases.yml, ../vars/upgrade.yml, ../vars/together.yml]
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_names_northbound }}"
   tasks:

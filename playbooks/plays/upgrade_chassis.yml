@@ -7,7 +7,7 @@
   gather_facts: false
   any_errors_fatal: true
   serial: "{{ ovn_upgrade_batch | default([1, '10%'], true) }}"
-  vars_files: [../vars/databases.yml, ../vars/upgrade.yml]
+  vars_files: [../vars/hosts.yml, ../vars/databases.yml, ../vars/upgrade.yml]
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_names_northbound }}"
     group/northbound.ovn.sb: "{{ __ovn_names_southbound }}"

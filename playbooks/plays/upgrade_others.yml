@@ -91,7 +91,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [../vars/upgrade.yml, ../vars/together.yml]
+  vars_files: [../vars/hosts.yml, ../vars/upgrade.yml, ../vars/together.yml]
   tasks:
     - name: Restart ovn-ic
       when: __ovn_no_host_has_failed

@@ -6,7 +6,7 @@
   become: true
   gather_facts: true
   gather_subset: ["!all", network]
-  vars_files: [../vars/databases.yml, ../vars/upgrade.yml]
+  vars_files: [../vars/hosts.yml, ../vars/databases.yml, ../vars/upgrade.yml]
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_names_northbound }}"
   tasks:

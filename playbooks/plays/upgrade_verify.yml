@@ -4,7 +4,7 @@
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
-  vars_files: [../vars/upgrade.yml]
+  vars_files: [../vars/hosts.yml, ../vars/upgrade.yml]
   tasks:
     - name: Load the names of the distribution
       ansible.builtin.include_role:

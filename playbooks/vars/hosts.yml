@@ -32,5 +32,6 @@ __ovn_has_ca_copies: >-
 # The end of a pattern that excludes the hosts of tasks/unreachable.yml.
 __ovn_not_unreachable: "{{ ':!ovn_unreachable' if 'ovn_unreachable' in groups else '' }}"
 
-# The roles leave the steps that concern other hosts to the plays of the playbook, which also cover hosts whose roles are skipped.
-__ovn_has_site_plays: true
+# Every play that runs a role needs this. The playbooks gather the facts themselves, and have their own plays for the steps that concern other hosts, because
+# they skip the roles of unchanged hosts.
+__ovn_in_playbook: true

@@ -119,6 +119,10 @@ refused:
   type: list
   elements: str
   sample: [192.0.2.21 at 6641]
+had_rules:
+  description: Whether the host had stored rules before the task.
+  returned: success
+  type: bool
 kept:
   description: Addresses and networks that stay admitted only because of O(keep_admitted).
   returned: success
@@ -201,6 +205,7 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
         "added": [],
         "removed": [],
         "refused": [],
+        "had_rules": bool(before),
         "kept": sorted(kept),
         "spared": spared,
     }

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from jinja2 import UndefinedError
 
 # Other hosts connect to the hosts of these groups.
 SERVER_GROUPS = ("ovn_central", "ovn_interconnect", "ovn_sb_relay")
@@ -27,6 +28,17 @@ def default_address(variables: Mapping[str, Any]) -> str:
         except ValueError:
             continue
     return ""
+
+
+def stated_address(variables: Mapping[str, Any], name: str) -> str:
+    """Return the IP address in a variable, or an empty string.
+
+    The variable can hold a name, or depend on facts that no play has gathered.
+    """
+    try:
+        return str(ipaddress.ip_address(str(variables.get(name))))
+    except (ValueError, UndefinedError):
+        return ""
 
 
 def host_addresses(hosts: Iterable[str], hostvars: Mapping[str, Any], serving: bool = False) -> list[str]:

@@ -70,7 +70,8 @@ def central_differences(
 
 def lost_databases(found: Found, mode: str) -> dict[str, Any]:
     """Refuse to replace lost databases with empty ones. The ovn_databases role calls this without `deploy`."""
-    return {"refusals": list(_lost(found, mode))}
+    of_members = {host: result for host, result in found.items() if result}  # the play can have other hosts
+    return {"refusals": list(_lost(of_members, mode))}
 
 
 def _may_differ(found: Found) -> bool:

@@ -12,6 +12,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses i
     SERVER_GROUPS,
     default_address,
     host_addresses,
+    stated_address,
 )
 
 _FACTS = ("os_family", "distribution", "interfaces", "all_ipv4_addresses", "default_ipv4")
@@ -28,7 +29,7 @@ def missing_facts(
             if host in servers or host in groups.get("ovn_unreachable", ()):
                 continue
             variables = hostvars[host]
-            if "ovn_address" not in variables and not default_address(variables):
+            if not stated_address(variables, "ovn_address") and not default_address(variables):
                 servers.append(host)
     return {"own": any(name not in facts for name in _FACTS), "servers": servers}
 
@@ -36,13 +37,13 @@ def missing_facts(
 def servers_elsewhere(results: Iterable[Mapping[str, Any]], hostvars: Mapping[str, Any]) -> list[str]:
     """Return a message for each running server that clients would not find at the address of its default route.
 
-    :param results: a loop of `ss` over the servers without ovn_address.
+    :param results: a loop of `ss` over the servers whose facts were gathered.
     """
     messages = []
     for result in results:
         host = result["item"]
         listening = {line.split()[3].rpartition(":")[0].strip("[]") for line in result.get("stdout_lines", ())}
-        if not listening or listening & _WILDCARDS:
+        if "ovn_address" in hostvars[host] or not listening or listening & _WILDCARDS:
             continue
         for address in host_addresses([host], hostvars, serving=True):
             if address not in listening:

@@ -29,6 +29,7 @@ FILES = {
     "certificate_expiry": "_deploy.tls.expiry",
     "chassis_differences": "_deploy.differences",
     "chassis_names": "_deploy.chassis.settings",
+    "chassis_outside_group": "_task.plans.role_groups",
     "chassis_plan": "_deploy.chassis.settings",
     "chassis_removal_answer": "_task.plans.chassis_answers",
     "cluster_plan": "_deploy.cluster.databases",

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible.errors import AnsibleUndefinedVariable
 from ansible.plugins.action import ActionBase
 
 from .ansible_internals import play_strategy
@@ -35,7 +34,7 @@ class Play(NamedTuple):
     """A host and its play.
 
     :param hosts: all hosts of the play; `batch` lists those that `serial` runs together with this one.
-    :param settings: the variables that the host's tasks see. One with an undefined value counts as missing.
+    :param settings: the variables that the host's tasks see.
     :param inventory: the variables of this host that other hosts see.
     """
 
@@ -51,20 +50,13 @@ class Play(NamedTuple):
     def of_task(cls, action: ActionBase, variables: Mapping[str, Any]) -> Play:
         """Return the play of a running action."""
         host = variables["inventory_hostname"]
-
-        def evaluate(value: Any) -> Any:
-            try:
-                return action._templar.template(value)
-            except AnsibleUndefinedVariable as error:  # it can depend on a variable that only other hosts have
-                raise KeyError(str(error)) from error
-
         return cls(
             host=host,
             hosts=variables["ansible_play_hosts"],
             batch=variables["ansible_play_batch"],
             groups=variables["groups"],
             strategy=play_strategy(action),
-            settings=TaskSettings(variables, evaluate),
+            settings=TaskSettings(variables, action._templar.template),
             inventory=variables["hostvars"][host],
         )
 

@@ -73,11 +73,11 @@ argument_specs:
           - FRR cannot ignore routes above the limit. Instead, it closes the session and retries every minute.
         type: int
         default: 0
-      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md has the defaults of the shared variables.
-      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS."}
-      ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key."}
-      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate."}
-      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate."}
+      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
+      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS. Defaults to V(true)."}
+      ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key. Defaults to V(/etc/ovn/tls/key.pem)."}
+      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate. Defaults to V(/etc/ovn/tls/cert.pem)."}
+      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate. Defaults to V(/etc/ovn/tls/ca.pem)."}
       ovn_nb_remotes: {type: list, elements: str, description: "Shared variable. Northbound addresses."}
       ovn_sb_admin_remotes: {type: list, elements: str, description: "Shared variable. Addresses of the unrestricted Southbound."}
-      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages."}
+      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}

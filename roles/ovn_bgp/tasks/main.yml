@@ -78,7 +78,10 @@
       tags: [ovn_bgp_install]
 
     - name: Configure the logical switches, Open vSwitch and FRR
-      ansible.builtin.import_tasks: evpn/configure.yml
+      ansible.builtin.include_tasks:
+        file: evpn/configure.yml
+        apply:
+          tags: [ovn_bgp_configure]
       when: not __ovn_bgp_unplanned
       tags: [ovn_bgp_configure]
 

@@ -264,16 +264,16 @@ argument_specs:
             zones yet. This default does not apply if the key is already set on the chassis or in this variable.
         type: dict
         default: {}
-      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md has the defaults of the shared variables.
+      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
       ovn_address: {type: str, description: "Shared variable. Management address of the host. For database hosts and relays, set it in the inventory."}
       ovn_system_id: {type: str, description: "Shared variable. Chassis name, and the common name in the host's certificate."}
-      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS."}
-      ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key."}
-      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate."}
-      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate."}
+      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS. Defaults to V(true)."}
+      ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key. Defaults to V(/etc/ovn/tls/key.pem)."}
+      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate. Defaults to V(/etc/ovn/tls/cert.pem)."}
+      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate. Defaults to V(/etc/ovn/tls/ca.pem)."}
       ovn_sb_remotes: {type: list, elements: str, description: "Shared variable. Southbound addresses for chassis."}
       ovn_ipsec: {type: bool, description: "Shared variable. Whether the tunnels are encrypted."}
-      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages."}
-      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades."}
+      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}
+      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}
       ovn_release: {type: str, description: "Shared variable. OVN release in Enterprise Linux package names."}
       ovn_openvswitch_release: {type: str, description: "Shared variable. Open vSwitch release in Enterprise Linux package names."}

@@ -1,19 +1,16 @@
 ---
-- name: Check whether a host outside ovn_chassis is deployed
-  ansible.builtin.stat:
-    path: "{{ __ovn_names_chassis_drop_in }}"
-  register: __ovn_controller_drop_in
-  when: "'ovn_chassis' not in group_names"
-
 - name: Check the chassis groups and variables
   northbound.ovn.plan:
     name: role_checks
     with_play: true
-    given:
-      role: ovn_controller
-      is_deployed: "{{ __ovn_controller_drop_in.stat.exists | default(false) }}"
-      has_full_access: "{{ __ovn_pki_unlisted is defined }}"
+    given: {role: ovn_controller}
     refusal: The chassis was not changed.
+
+- name: Check the access of a chassis outside ovn_chassis
+  ansible.builtin.include_tasks:
+    file: outside_group.yml
+    apply: {tags: [always]}
+  when: ovn_controller_state == 'present' and 'ovn_chassis' not in group_names
 
 - name: Compare the chassis with its settings
   northbound.ovn.deployment_info:

@@ -100,14 +100,14 @@ argument_specs:
         description: Directory in which the backups are stored.
         type: path
         default: /var/backups/ovn
-      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md has the defaults of the shared variables.
+      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
       ovn_address: {type: str, description: "Shared variable. Management address of the host. For database hosts and relays, set it in the inventory."}
-      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS."}
-      ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key."}
-      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate."}
-      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate."}
-      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages."}
-      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades."}
+      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS. Defaults to V(true)."}
+      ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key. Defaults to V(/etc/ovn/tls/key.pem)."}
+      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate. Defaults to V(/etc/ovn/tls/cert.pem)."}
+      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate. Defaults to V(/etc/ovn/tls/ca.pem)."}
+      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}
+      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}
       ovn_release: {type: str, description: "Shared variable. OVN release in Enterprise Linux package names."}
       ovn_openvswitch_release: {type: str, description: "Shared variable. Open vSwitch release in Enterprise Linux package names."}
       ovn_firewall_refuse: {type: str, description: "Which hosts the port filter blocks. See the C(ovn_firewall) role."}

@@ -15,4 +15,4 @@
     __ovn_databases_action: "{{ __ovn_databases_plan.actions[item.name][inventory_hostname] }}"
   loop: "{{ __ovn_databases_databases }}"
   loop_control:
-    label: "{{ item.name }}: {{ __ovn_databases_action.action }}"
+    label: "{{ item.name }}: {{ __ovn_databases_action.action | default('skipped') }}"

@@ -1,8 +1,10 @@
 ---
 - name: Write the CA certificate that refuses chassis
-  ansible.builtin.import_role:
+  ansible.builtin.include_role:
     name: northbound.ovn.ovn_pki
     tasks_from: restrict
+    apply:
+      tags: [always] # also under the tags of a role that uses this one
   vars:
     ovn_pki_ca_cert: "{{ ovn_databases_ca_cert }}"
     ovn_pki_certificate: "{{ ovn_databases_certificate }}"

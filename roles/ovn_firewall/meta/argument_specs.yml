@@ -40,7 +40,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md has the defaults of the shared variables.
+      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
       ovn_ipsec: {type: bool, description: "Shared variable. Whether the tunnels are encrypted."}
-      ovn_manage_firewall: {type: bool, description: "Shared variable. Whether to open OVN's ports in firewalld or ufw."}
-      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages."}
+      ovn_manage_firewall: {type: bool, description: "Shared variable. Whether to open OVN's ports in firewalld or ufw. Defaults to V(false)."}
+      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}

@@ -4,7 +4,10 @@
   tags: [ovn_firewall_preflight, always]
 
 - name: Open the ports, or find closed ones
-  ansible.builtin.import_tasks: configure.yml
+  ansible.builtin.include_tasks:
+    file: configure.yml
+    apply:
+      tags: [ovn_firewall_configure]
   tags: [ovn_firewall_configure]
 
 - name: Block chassis at the database ports
@@ -13,5 +16,8 @@
   tags: [ovn_firewall_guard]
 
 - name: Show closed ports
-  ansible.builtin.import_tasks: verify.yml
-  tags: [ovn_firewall_verify]
+  ansible.builtin.include_tasks:
+    file: verify.yml
+    apply:
+      tags: [always, ovn_firewall_verify]
+  tags: [always, ovn_firewall_verify] # reports the steps that have run

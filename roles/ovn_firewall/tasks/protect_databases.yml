@@ -13,6 +13,7 @@
   loop: "{{ __ovn_firewall_admitted_without_facts if __ovn_firewall_protects else [] }}"
   delegate_to: "{{ item }}"
   delegate_facts: true
+  register: __ovn_firewall_gathered
   run_once: true
   ignore_unreachable: true
   ignore_errors: true # a port closes only if all its clients are known
@@ -31,6 +32,6 @@
     reported: {guards: __ovn_firewall_guard, packages: __ovn_firewall_packages}
     given:
       hosts: "{{ ansible_play_batch if __ovn_firewall_protects else [] }}"
-      unfiltered: "{{ [] if __ovn_firewall_protects or not __ovn_firewall_refuses else ansible_play_batch }}"
+      unfiltered: "{{ [] if __ovn_firewall_protects or not __ovn_firewall_refuses else ansible_play_batch | select('in', __ovn_firewall_servers) }}"
       check_mode: "{{ ansible_check_mode }}"
   run_once: true

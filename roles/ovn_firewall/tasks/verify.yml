@@ -8,4 +8,3 @@
       unknown: "{{ __ovn_firewall_rules.unknown | default([]) if __ovn_firewall_manage else [] }}"
       check_mode: "{{ ansible_check_mode }}"
   run_once: true
-  tags: [always] # reports the steps that have run

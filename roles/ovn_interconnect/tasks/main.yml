@@ -11,12 +11,18 @@
     northbound.ovn.row_info: "{{ __ovn_interconnect_identity }}"
   block:
     - name: Install ovn-ic
-      ansible.builtin.import_tasks: install.yml
+      ansible.builtin.include_tasks:
+        file: install.yml
+        apply:
+          tags: [ovn_interconnect_install]
       when: ovn_interconnect_state == 'present'
       tags: [ovn_interconnect_install]
 
     - name: Configure the site
-      ansible.builtin.import_tasks: configure.yml
+      ansible.builtin.include_tasks:
+        file: configure.yml
+        apply:
+          tags: [ovn_interconnect_configure]
       when: ovn_interconnect_state == 'present'
       tags: [ovn_interconnect_configure]
 
@@ -26,7 +32,10 @@
       tags: [ovn_interconnect_service]
 
     - name: Verify ovn-ic
-      ansible.builtin.import_tasks: verify.yml
+      ansible.builtin.include_tasks:
+        file: verify.yml
+        apply:
+          tags: [ovn_interconnect_verify]
       when:
         - ovn_interconnect_state == 'present'
         - not ansible_check_mode

@@ -12,8 +12,8 @@ argument_specs:
       ovn_ipsec_system_id:
         description: Name of the chassis. Defaults to C(ovn_system_id) if set, otherwise to the host's inventory name.
         type: str
-      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md has the defaults of the shared variables.
+      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
       ovn_system_id: {type: str, description: "Shared variable. Chassis name, and the common name in the host's certificate."}
       ovn_ipsec: {type: bool, description: "Shared variable. Whether the tunnels are encrypted."}
-      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages."}
-      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades."}
+      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}
+      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}

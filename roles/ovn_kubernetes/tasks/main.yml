@@ -9,7 +9,10 @@
   tags: [ovn_kubernetes_install]
 
 - name: Start the controller and connect the nodes
-  ansible.builtin.import_tasks: service.yml
+  ansible.builtin.include_tasks:
+    file: service.yml
+    apply:
+      tags: [ovn_kubernetes_service]
   when: __ovn_kubernetes_present
   tags: [ovn_kubernetes_service]
 

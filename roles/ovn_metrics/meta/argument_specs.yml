@@ -16,6 +16,6 @@ argument_specs:
         description: Interval between updates, as a systemd time span, for example V(1min).
         type: str
         default: 30s
-      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md has the defaults of the shared variables.
-      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS."}
-      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate."}
+      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
+      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS. Defaults to V(true)."}
+      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate. Defaults to V(/etc/ovn/tls/cert.pem)."}

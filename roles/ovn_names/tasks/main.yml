@@ -1,15 +1,6 @@
 ---
-# A dependency runs before Ansible validates the arguments of a role, and some defaults of these arguments need facts. Ansible runs a dependency only once in a
-# play if one of its tasks was not skipped.
-- name: Find the missing facts
-  ansible.builtin.set_fact:
-    __ovn_names_missing: "{{ ansible_facts | northbound.ovn.plan('missing_facts', groups, hostvars) }}"
-  tags: [always]
-
-- name: Gather the missing facts
-  ansible.builtin.include_tasks:
-    file: facts.yml
-    apply:
-      tags: [always]
-  when: __ovn_names_missing.own or __ovn_names_missing.servers | length > 0
+# A dependency runs before Ansible validates the arguments of a role, and some defaults of these arguments need facts. Unlike a condition, the choice of the
+# file costs the collection's playbooks no task.
+- name: Gather the facts that the roles need
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/{{ 'nothing' if __ovn_in_playbook | default(false) else 'missing_facts' }}.yml"
   tags: [always]

@@ -71,7 +71,7 @@ argument_specs:
         type: str
       ovn_pki_ca_copies:
         description:
-          - Whether the C(deploy) and C(rotate_certificates) playbooks keep a copy of the CA, including its key, on every central host.
+          - Whether every central host keeps a copy of the CA, including its key.
           - The role signs with a copy while O(ovn_pki_ca_host) is unreachable or has lost the CA.
         type: bool
         default: false
@@ -101,10 +101,10 @@ argument_specs:
         description: Validity period of the CA certificate, in days.
         type: int
         default: 3650
-      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md has the defaults of the shared variables.
+      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
       ovn_address: {type: str, description: "Shared variable. Management address of the host. For database hosts and relays, set it in the inventory."}
       ovn_system_id: {type: str, description: "Shared variable. Chassis name, and the common name in the host's certificate."}
-      ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key."}
-      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate."}
-      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate."}
-      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages."}
+      ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key. Defaults to V(/etc/ovn/tls/key.pem)."}
+      ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate. Defaults to V(/etc/ovn/tls/cert.pem)."}
+      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate. Defaults to V(/etc/ovn/tls/ca.pem)."}
+      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}

@@ -45,11 +45,3 @@
   when:
     - __ovn_pki_does_site_steps and not ansible_check_mode
     - inventory_hostname in __ovn_pki_members
-
-- name: Show when the certificates expire
-  northbound.ovn.plan:
-    name: certificate_expiry
-    reported: {found: __ovn_pki_found}
-    given: {renew_days: "{{ ovn_pki_renew_days }}"}
-  run_once: true
-  when: __ovn_pki_does_site_steps and not ansible_check_mode

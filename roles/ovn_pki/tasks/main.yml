@@ -32,3 +32,11 @@
 - name: Verify the certificate
   ansible.builtin.import_tasks: verify.yml
   tags: [ovn_pki_verify]
+
+- name: Show when the certificates expire
+  ansible.builtin.include_tasks:
+    file: expiry.yml
+    apply:
+      tags: [ovn_pki_verify]
+  when: __ovn_pki_does_site_steps and not ansible_check_mode
+  tags: [ovn_pki_verify]

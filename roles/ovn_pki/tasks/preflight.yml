@@ -19,7 +19,9 @@
   register: __ovn_pki_found
 
 - name: Check the access of a host that is in no OVN group
-  ansible.builtin.include_tasks: unlisted.yml
+  ansible.builtin.include_tasks:
+    file: unlisted.yml
+    apply: {tags: [always]}
   when:
     - ovn_pki_mode == 'authority'
     - ovn_pki_northbound | bool

@@ -35,9 +35,9 @@ argument_specs:
           - Path to a file that contains the CA certificates for both the Southbound and the switch.
           - Defaults to C(ovn_tls_ca_cert) if set, otherwise to V(/etc/ovn/tls/ca.pem).
         type: path
-      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md has the defaults of the shared variables.
-      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS."}
-      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate."}
+      # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
+      ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS. Defaults to V(true)."}
+      ovn_tls_ca_cert: {type: path, description: "Shared variable. Path to the CA certificate. Defaults to V(/etc/ovn/tls/ca.pem)."}
       ovn_sb_remotes: {type: list, elements: str, description: "Shared variable. Southbound addresses for chassis."}
-      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages."}
-      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades."}
+      ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}
+      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}

@@ -39,7 +39,13 @@ class Role(NamedTuple):
 
 ROLES = {
     "ovn_bgp": Role({"ovn_bgp_as": 65101, "ovn_bgp_neighbors": [{"address": "127.0.0.9", "as": 65000}]}),
-    "ovn_controller": Role({"ovn_controller_datapath": "netdev", "ovn_controller_underlay_bridge": ""}),
+    "ovn_controller": Role(
+        {
+            "ovn_controller_datapath": "netdev",
+            "ovn_controller_underlay_bridge": "",
+            "ovn_controller_encap_ips": ["127.0.0.1"],
+        }
+    ),
     "ovn_databases": Role(inventory_only={"ovn_databases_state": "absent"}, with_serial="Remove serial from this play"),
     "ovn_firewall": Role({"ovn_manage_firewall": True}, inventory_only={"ovn_controller_encap_interface": "eth9"}),
     "ovn_interconnect": Role(
@@ -183,8 +189,38 @@ def test_hosts_outside_the_groups(directory):
         assert "ovn_chassis: {children: {machines: {}}}" in outputs[name]
 
 
+def test_role_for_some_hosts_of_the_play(directory):
+    (directory / "central.yml").write_text(yaml.safe_dump({"ovn_central": {"hosts": {"h2": None}}}))
+    play = play_of("ovn_databases")
+    play["tasks"][0]["when"] = "'ovn_central' in group_names"
+    output = run_plays(directory, {"some": play}, groups=[], hosts=["h1", "h2"], options=["-icentral.yml"])["some"]
+    assert "Check that no lost database has backups" in output
+    assert FAILED not in output
+
+
+def test_addresses_from_facts_of_hosts_outside_the_play(directory):
+    """The central host is read. The other chassis stays unknown, which must not stop the filter."""
+    own = {
+        "ansible_connection": "local",
+        "ansible_python_interpreter": sys.executable,
+        "ovn_address": "{{ ansible_facts.lo.ipv4.address }}",
+    }
+    others = {"ovn_central": {"hosts": {"c1": own}}, "ovn_chassis": {"hosts": {"h9": own}}}
+    (directory / "others.yml").write_text(yaml.safe_dump(others))
+    access = {"name": "northbound.ovn.ovn_firewall", "tasks_from": "access"}
+    report = {"msg": "{{ ovn_controller_sb_remotes[0] }} without {{ __ovn_firewall_access.unknown[0] }}"}
+    post_tasks = [
+        {"ansible.builtin.import_role": access, "tags": "always"},
+        {"ansible.builtin.debug": report, "tags": "always"},
+    ]
+    plays = {"chassis": play_of("ovn_controller", post_tasks=post_tasks)}
+    output = run_plays(directory, plays, groups=["ovn_chassis"], options=["-iothers.yml"])["chassis"]
+    assert "ssl:127.0.0.1:6642 without h9" in output, output
+
+
 def test_chassis_of_databases_that_are_managed_elsewhere_needs_no_group(directory):
-    play = play_of("ovn_controller", {"ovn_sb_remotes": ["ssl:127.0.0.1:6642"]})
+    of_another_role = {"ovn_interconnect_ca_certs": ["{{ lookup('file', 'not-yet.pem') }}"]}
+    play = play_of("ovn_controller", {"ovn_sb_remotes": ["ssl:127.0.0.1:6642"]}, vars=of_another_role)
     output = run_plays(directory, {"alone": play}, groups=[])["alone"]
     assert FAILED not in output
     assert "group" not in output.replace("groups and variables", "")

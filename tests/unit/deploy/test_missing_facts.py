@@ -26,4 +26,4 @@ def test_only_servers_with_an_unknown_address_are_read():
 )
 def test_server_must_listen_at_the_gathered_address(local, is_elsewhere):
     results = [{"item": "c1", "stdout_lines": [f"LISTEN 0 64 {local} 0.0.0.0:*"]}, {"item": "c2", "unreachable": True}]
-    assert len(servers_elsewhere(results, {"c1": GATHERED})) == is_elsewhere
+    assert len(servers_elsewhere(results, {"c1": GATHERED, "c2": {}})) == is_elsewhere

@@ -116,7 +116,8 @@ def test_every_step_has_its_tag(role: str) -> None:
     )
     for step, (task, _text) in steps.items():
         tag = f"{role}_{step}"
-        assert set(task["tags"]) == ({"always", tag} if step == "preflight" else {tag})
+        always_runs = step == "preflight" or tag == "ovn_firewall_verify"
+        assert set(task["tags"]) == ({"always", tag} if always_runs else {tag})
         if "ansible.builtin.include_tasks" in task:
             assert task["ansible.builtin.include_tasks"]["apply"]["tags"] == task["tags"], (
                 "the tags of an include do not apply to its tasks"
@@ -141,3 +142,23 @@ def test_missing_guard_is_detected() -> None:
     assert _unguarded("ovn_controller", "when: __ovn_controller_install is changed") == {"__ovn_controller_install"}
     assert _unguarded("ovn_controller", "when: (__ovn_controller_install | default({})) is changed") == set()
     assert _unguarded("ovn_controller", "when: __ovn_controller_release.stdout | default('') == ''") == set()
+
+
+def _imported_tasks(role: str, file: str) -> Iterator[dict[str, Any]]:
+    """Return the tasks that inherit a condition of the role's call, in contrast to included ones."""
+    for task, _text in _read(role, file):
+        yield task
+        if "ansible.builtin.import_tasks" in task:
+            name = task["ansible.builtin.import_tasks"].removeprefix("{{ role_path }}/tasks/")
+            yield from _imported_tasks(role, name)
+        other = task.get("ansible.builtin.import_role")
+        if other:
+            name = other.get("tasks_from", "main").removesuffix(".yml")
+            yield from _imported_tasks(other["name"].rpartition(".")[2], f"{name}.yml")
+
+
+@pytest.mark.parametrize("defaults", sorted(ROLES.glob("*/defaults")), ids=lambda path: path.parent.name)
+def test_role_works_for_some_hosts_of_a_play(defaults) -> None:
+    """With `when` on a role, Ansible skips an imported run_once task for all hosts if it skips the first host."""
+    tasks = _imported_tasks(defaults.parent.name, "main.yml")
+    assert [task["name"] for task in tasks if task.get("run_once") and "ansible.builtin.debug" not in task] == []

@@ -152,7 +152,7 @@ def test_wrong_commit(arguments: list[str]) -> None:
 
 def test_each_scenario_runs_in_ci_or_every_night() -> None:
     layers = _list("ci").stdout.split() + _list("long").stdout.split()
-    assert sorted(layer for layer in layers if layer in SCENARIOS) == SCENARIOS
+    assert sorted({layer for layer in layers if layer in SCENARIOS}) == SCENARIOS
 
 
 @pytest.mark.parametrize("name", ["lab_prefix", "lab_net"])

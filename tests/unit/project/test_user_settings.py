@@ -27,6 +27,15 @@ def test_every_play_is_linear():
     assert {play.get("strategy") for play in named_tasks().values() if "hosts" in play} == {"ansible.builtin.linear"}
 
 
+def test_plays_tell_the_roles_that_they_are_in_a_playbook():
+    """Otherwise, the roles would contact hosts that the playbook has found unreachable."""
+    plays = []
+    for path in [*ROOT.glob("playbooks/*.yml"), *ROOT.glob("playbooks/plays/*.yml")]:
+        plays += [play for play in load_yaml(path.read_text()) if re.search("(import|include)_role", str(play))]
+    assert len(plays) > 30
+    assert [play["name"] for play in plays if "vars/hosts.yml" not in str(play.get("vars_files"))] == []
+
+
 def test_control_node_tasks_never_use_sudo():
     """A variable of the group `all` outranks the `become` keyword."""
     for name, task in named_tasks().items():
@@ -47,7 +56,7 @@ def test_conditions_convert_booleans():
     """INI inventories and `-e name=false` give strings, and each of them is true."""
     names = _matches(r"\b(ovn_\w+)(?: \| default\(\w+\))? \| bool")
     for path in ROOT.glob("roles/*/meta/argument_specs.yml"):
-        options = load_yaml(path.read_text())["argument_specs"]["main"].get("options", {})
+        options = load_yaml(path.read_text())["argument_specs"].get("main", {}).get("options", {})
         names.update(name for name, option in options.items() if option.get("type") == "bool")
     variable = rf"(?:{'|'.join(names)})(?: \| default\(\w+\))?"
     assert not _matches(rf"(?:\b(?:not|if|and|or|when:) |  - ){variable}(?: [}}%]| else|\)|\n)")

@@ -68,7 +68,8 @@ def test_every_variable_is_known() -> None:
     names = {
         option
         for path in ROOT.glob("roles/*/meta/argument_specs.yml")
-        for option in yaml.safe_load(path.read_text())["argument_specs"]["main"]["options"]
+        for entry in yaml.safe_load(path.read_text())["argument_specs"].values()
+        for option in entry.get("options", {})
     }
     tables = "".join((ROOT / page).read_text() for page in ("docs/reference/playbooks.md", "docs/guides/deploy.md"))
     names |= set(re.findall(r"^\|.*?`(ovn_\w+)` \|", tables, re.MULTILINE))

@@ -12,6 +12,7 @@ from contextlib import suppress
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis.physical_interfaces import address_entries
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import stated_address
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import GROUPS
 
 _STATED = ("ansible_host", "ovn_address", "ovn_databases_address", "ovn_databases_virtual_address")
@@ -41,7 +42,7 @@ def _addresses(variables: Mapping[str, Any]) -> set[str]:
     Facts come from the host itself. A compromised chassis must not name a network, which would refuse others.
     """
     facts = variables.get("ansible_facts") or {}
-    texts = [variables.get(name) for name in _STATED]
+    texts = [stated_address(variables, name) for name in _STATED]
     for name in _ADDED:
         texts += [str(address).partition("/")[0] for address in variables.get(name) or []]
     inside = set(_inside(facts))

@@ -42,22 +42,22 @@ def firewall_report(
             f"The firewalls were not opened for {', '.join(unknown)}, whose addresses this run does not know. "
             "Run it on all hosts, without --limit or serial, or set ovn_firewall_chassis to the chassis networks."
         )
-    if unfiltered:
-        warnings.append(
-            f"Any chassis can write the whole Southbound, because the database ports of {few(unfiltered)} have no "
-            "filter. Add chassis that need these ports, such as Incus hosts, to the ovn_clients group. Then run the "
-            "ovn_firewall role once on all hosts. To do without a filter, set ovn_firewall_refuse: nobody."
-        )
+    warnings += _unfiltered_warnings(unfiltered)
     return {"notes": notes, "warnings": warnings, "refusals": []}
 
 
-def filter_extension_report(results: Iterable[Mapping[str, Any]], tolerates_errors: bool) -> dict[str, list[str]]:
+def filter_extension_report(
+    results: Sequence[Mapping[str, Any]], tolerates_errors: bool, expects_filters: bool = False
+) -> dict[str, list[str]]:
     """Warn about the database hosts that could not block the chassis of this run.
 
     :param results: a loop of the port_guard module over these hosts.
     :param tolerates_errors: whether a failed module is only a warning. The play may have no rights on these hosts.
+    :param expects_filters: whether the databases must be running by now, so that a missing filter is a risk.
     """
-    warnings = []
+    warnings: list[str] = []
+    if expects_filters:
+        warnings += _unfiltered_warnings([result["item"] for result in results if result.get("had_rules") is False])
     refusals = []
     for result in results:
         if result.get("unreachable"):
@@ -77,6 +77,15 @@ def filter_extension_report(results: Iterable[Mapping[str, Any]], tolerates_erro
             f"Correct this, and run the playbook again, including {host}."
         )
     return {"warnings": warnings, "refusals": refusals}
+
+
+def _unfiltered_warnings(hosts: Sequence[str]) -> Iterator[str]:
+    if hosts:
+        yield (
+            f"Any chassis can write the whole Southbound, because the database ports of {few(sorted(hosts))} have no "
+            "filter. Add chassis that need these ports, such as Incus hosts, to the ovn_clients group. Then run the "
+            "ovn_firewall role once on all hosts. To do without a filter, set ovn_firewall_refuse: nobody."
+        )
 
 
 def _kept_warnings(host: str, guard: Mapping[str, Any]) -> Iterator[str]:

@@ -41,9 +41,10 @@ def expiry_lines(certificates: Iterable[Certificate], renew_days: int, renewer: 
     return [f"The certificates expire on {first}. {remedy} {consequence}"]
 
 
-def certificate_expiry(found: Mapping[str, Certificate], renew_days: int) -> dict[str, Any]:
-    """Return the note that the ovn_pki role prints after it has issued certificates."""
-    return {"refusals": [], "notes": expiry_lines(found.values(), renew_days, "the ovn_pki role")}
+def certificate_expiry(found: Mapping[str, Certificate], renew_days: int, is_provided: bool) -> dict[str, Any]:
+    """Return the note with which the ovn_pki role ends."""
+    renewer = "" if is_provided else "the ovn_pki role"
+    return {"refusals": [], "notes": expiry_lines(found.values(), renew_days, renewer)}
 
 
 def _date(openssl_time: str) -> date:

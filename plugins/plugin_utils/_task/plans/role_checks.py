@@ -5,14 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ansible.errors import AnsibleError
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import GROUPS
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.key_paths import misplaced_secrets
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play, TaskSettings
 
-from .role_groups import children_lines, how_to_join, is_unlisted, unlisted_chassis
+from .role_groups import children_lines, how_to_join, outside_warning
 from .role_variables import variables_outside_inventory
 
 
@@ -35,7 +36,7 @@ class RoleNeeds(NamedTuple):
 _CA_HOST = ("ovn_pki_ca_host",)
 ROLES = {
     "ovn_bgp": RoleNeeds(),
-    "ovn_controller": RoleNeeds(["ovn_chassis"], instead_of_central=["ovn_controller_sb_remotes"]),
+    "ovn_controller": RoleNeeds(instead_of_central=["ovn_controller_sb_remotes"]),  # see chassis_outside_group
     "ovn_databases": RoleNeeds(["ovn_central"], refuses_others=True, needs_central=False, in_lockstep=True),
     "ovn_firewall": RoleNeeds(["ovn_chassis", *GROUPS.values()]),
     "ovn_interconnect": RoleNeeds(),
@@ -52,25 +53,16 @@ ROLES = {
 _INDEPENDENT_STRATEGIES = ("free", "host_pinned", "mitogen_free", "mitogen_host_pinned")
 
 
-def role_checks(
-    play: Play,
-    role: str,
-    complaints: str = "",
-    group: str = "",
-    is_deployed: bool = False,
-    has_full_access: bool = False,
-) -> dict[str, Any]:
+def role_checks(play: Play, role: str, complaints: str = "", group: str = "") -> dict[str, Any]:
     """Return the refusals and warnings for one host.
 
     :param complaints: the variable with the role's own messages. It can be evaluated only if the other checks pass.
     :param group: replaces the role's usual group.
-    :param is_deployed: whether the ovn_controller role has deployed this host before.
-    :param has_full_access: whether the ovn_pki role has given this host full access because it is in no group.
     """
     needs = ROLES[role]
     if group:
         needs = needs._replace(groups=[group])
-    refusals = misplaced_secrets(play.settings)
+    refusals = misplaced_secrets(_readable_settings(play))
     refusals += _wrong_strategy(role, needs, play)
     refusals += variables_outside_inventory(role, play)
     warnings: list[str] = []
@@ -78,24 +70,27 @@ def role_checks(
     is_leaving = play.settings.get(f"{role}_state") == "absent"
     if not is_leaving:
         refusals += _missing_central(role, needs, play)
-    has_site = bool(play.groups.get("ovn_central")) and not is_leaving
     if needs.groups and not play.is_in(*needs.groups):
-        outside = f"{play.host} is not in the {needs.groups[0]} group"
         if needs.refuses_others:
-            refusals.append(f"{outside}. {how_to_join(play, needs.groups[0])}")
-        elif role == "ovn_controller" and is_unlisted(play) and (has_site or has_full_access):
-            chassis = unlisted_chassis(play, keeps_access=is_deployed)
-            refusals += chassis["refusals"]
-            warnings += chassis["warnings"]
-        elif has_site:
-            warnings.append(
-                f"{outside}, so the firewall rules and the playbooks do not treat it as a host of the {role} role. "
-                f"{how_to_join(play, needs.groups[0])}"
-            )
+            refusals.append(f"{play.host} is not in the {needs.groups[0]} group. {how_to_join(play, needs.groups[0])}")
+        elif play.groups.get("ovn_central") and not is_leaving:
+            warnings.append(outside_warning(play, needs.groups[0]))
 
     if complaints and not refusals:
         refusals += play.settings[complaints]
     return {"refusals": refusals, "warnings": warnings}
+
+
+def _readable_settings(play: Play) -> Mapping[str, Any]:
+    """Return the settings with an empty string for each template that fails. It can belong to a later role."""
+
+    def read(name: str) -> Any:
+        try:
+            return play.settings[name]
+        except AnsibleError:
+            return ""
+
+    return TaskSettings({name: name for name in play.settings}, read)
 
 
 def _wrong_strategy(role: str, needs: RoleNeeds, play: Play) -> Iterator[str]:

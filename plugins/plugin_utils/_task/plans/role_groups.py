@@ -38,12 +38,26 @@ def how_to_join(play: Play, group: str) -> str:
     return f"Add the host to {group}, for example with its whole {child} group. {children_lines(group, child)}"
 
 
-def is_unlisted(play: Play) -> bool:
-    """Return whether the host is in none of the groups that decide its access to the databases."""
-    return not play.is_in(*GROUPS.values())
+def outside_warning(play: Play, group: str) -> str:
+    """Return the warning for a host on which a role works, although the host is missing from the role's group."""
+    consequence = "so the firewall rules and the playbooks do not treat it as one of these hosts"
+    return f"{play.host} is not in the {group} group, {consequence}. {how_to_join(play, group)}"
 
 
-def unlisted_chassis(play: Play, keeps_access: bool) -> dict[str, Any]:
+def chassis_outside_group(play: Play, is_deployed: bool, has_full_access: bool) -> dict[str, Any]:
+    """Check a host of the ovn_controller role that is not in ovn_chassis.
+
+    :param is_deployed: whether the role has deployed this host before.
+    :param has_full_access: whether the ovn_pki role has given this host full access because it is in no group.
+    """
+    if not play.groups.get("ovn_central") and not has_full_access:  # the databases are managed elsewhere
+        return {"refusals": [], "warnings": []}
+    if play.is_in(*GROUPS.values()):  # that group decides its access
+        return {"refusals": [], "warnings": [outside_warning(play, "ovn_chassis")]}
+    return _unlisted_chassis(play, keeps_access=is_deployed)
+
+
+def _unlisted_chassis(play: Play, keeps_access: bool) -> dict[str, Any]:
     """Refuse to give an unlisted chassis full access. A chassis that has this access keeps it, with a warning."""
     remedy = (
         f"{how_to_join(play, 'ovn_chassis')} If a program on the host, such as Incus, needs the Northbound, "
@@ -65,7 +79,7 @@ def unlisted_certificate(play: Play, is_chassis: bool, has_access: bool) -> dict
     :param has_access: whether the host has such a certificate already.
     """
     if is_chassis:
-        return unlisted_chassis(play, keeps_access=has_access)
+        return _unlisted_chassis(play, keeps_access=has_access)
     if has_access:
         return {"refusals": [], "warnings": []}
     warning = (

@@ -21,4 +21,4 @@ __ovn_names_hold_list:
 __ovn_names_chassis_drop_in: /etc/systemd/system/ovn-controller.service.d/northbound.conf
 
 # Whether the roles also do the steps that concern other hosts: port filters, CA copies and tunnel encryption. The playbooks have plays for these steps.
-__ovn_names_does_site_steps: "{{ not __ovn_has_site_plays | default(false) }}"
+__ovn_names_does_site_steps: "{{ not __ovn_in_playbook | default(false) }}"

@@ -25,13 +25,13 @@ def run_role(directory: Path, fails: str = "") -> str:
         "ansible_python_interpreter": sys.executable,
         "ovn_address": "127.0.0.1",
         "ovn_manage_packages": False,
-        "__ovn_has_site_plays": True,  # these steps need root
+        "__ovn_in_playbook": True,  # leaves out the steps that need root
         "ovn_pki_ca_directory": f"{directory}/pki",
     }
     for name in ("private_key", "certificate", "ca_cert"):
         variables[f"ovn_tls_{name}"] = f"{directory}/{{{{ inventory_hostname }}}}/{name}.pem"
     inventory = {"ovn_central": {"vars": variables, "hosts": {"c1": {}, "c2": {}}}}
-    play = {"hosts": "all", "gather_facts": False, "roles": ["northbound.ovn.ovn_pki"]}
+    play = {"hosts": "all", "roles": ["northbound.ovn.ovn_pki"]}
     (directory / "hosts.yml").write_text(yaml.safe_dump(inventory))
     (directory / "play.yml").write_text(yaml.safe_dump([play]))
     paths = os.pathsep.join([str(ROOT / ".cache"), os.environ.get("ANSIBLE_COLLECTIONS_PATH", "")])

@@ -73,3 +73,10 @@ def test_hosts_that_could_not_block_a_chassis() -> None:
     tolerant = filter_extension_report(results, tolerates_errors=True)
     assert ([warning[:2] for warning in tolerant["warnings"]], tolerant["refusals"]) == (["c2", "c3"], [])
     assert filter_extension_report(results, tolerates_errors=False)["refusals"] == ["c3: Missing sudo password"]
+
+
+def test_new_chassis_of_a_site_without_a_filter() -> None:
+    results = [{"item": "c1", "had_rules": False}, {"item": "c2", "had_rules": True}, {"item": "c3", "skipped": True}]
+    [warning] = filter_extension_report(results, tolerates_errors=True, expects_filters=True)["warnings"]
+    assert "the database ports of c1 have no filter" in warning
+    assert filter_extension_report(results, tolerates_errors=True)["warnings"] == []

@@ -2,16 +2,16 @@
 - name: Gather the host's distribution and addresses
   ansible.builtin.setup:
     gather_subset: ["!all", network]
-  ignore_unreachable: "{{ __ovn_names_may_be_unreachable | default(false) }}"
   when: __ovn_names_missing.own
 
 # If a host stays unknown, the task that needs its address asks for ovn_address.
-- name: Gather the addresses of servers without ovn_address
+- name: Gather the addresses of servers that do not run the role
   ansible.builtin.setup:
     gather_subset: ["!all", network]
-  loop: &outside "{{ __ovn_names_missing.servers | reject('in', ansible_play_batch) }}"
+  loop: "{{ (ansible_facts | northbound.ovn.plan('missing_facts', groups, hostvars)).servers }}"
   delegate_to: "{{ item }}"
   delegate_facts: true
+  register: __ovn_names_gathered
   run_once: true
   ignore_unreachable: true
   ignore_errors: true # with run_once, ignore_unreachable alone ends the play
@@ -20,7 +20,7 @@
 - name: Read the addresses at which these servers listen
   ansible.builtin.command:
     cmd: ss --no-header --numeric --listening --tcp sport = :6642 or sport = :6645 or sport = :6652
-  loop: *outside
+  loop: "{{ __ovn_names_gathered.results | default([]) | map(attribute='item') }}"
   delegate_to: "{{ item }}"
   run_once: true
   register: __ovn_names_listening

@@ -1,0 +1,3 @@
+---
+- name: Use the facts that the playbook has gathered
+  block: []
