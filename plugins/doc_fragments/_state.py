@@ -17,7 +17,8 @@ options:
         stay unchanged. An empty list, dictionary or string clears the value.
       - Dictionaries are merged key by key. The value V(null) removes a key. The key V(*) with the value V(null) removes
         all keys that are not given.
-      - V(absent) removes the row if it exists.
+      - V(absent) removes the row if it exists, and the rows that exist only in it. The diff lists those rows as
+        C(dependent_rows), and the links to remaining rows as C(references).
     type: str
     choices: [present, absent]
     default: present

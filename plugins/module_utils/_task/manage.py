@@ -133,6 +133,7 @@ def manage(
             wanted,
             present=present,
             check=module.check_mode,
+            diff=module._diff,
             expected=expected,
             wait=params.get("wait", "none"),
             southbound=lambda: southbound(params),

@@ -120,6 +120,10 @@ class View:
         """Return the existing rows with these uuids."""
         return self._objects(table, self._existing(table, uuids))
 
+    def removed(self, table: str) -> set[str]:
+        """Return the uuids of the rows that the changes delete, or leave to the server's garbage collection."""
+        return self.changes.deleted(table) | self._removals.unreferenced(table)
+
     def follow(self, rows: Sequence[Row], column: str) -> list[Row]:
         """Return the rows to which a column of some rows of one table refers. They are read together."""
         if not rows or not self.schema.has(rows[0].table, column):

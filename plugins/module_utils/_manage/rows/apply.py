@@ -51,6 +51,7 @@ def apply(
     *,
     present: bool = True,
     check: bool = False,
+    diff: bool = False,
     expected: Optional[ExpectedRows] = None,
     wait: str = "none",
     southbound: Optional[Callable[[], Client]] = None,
@@ -61,6 +62,7 @@ def apply(
 
     :param present: create or update the row; otherwise remove it.
     :param check: only plan the changes.
+    :param diff: add the rows and references that disappear with the change to the result's `before`.
     :param expected: collects the missing rows that `desired` refers to, in check mode; without it, they are errors.
     :param wait: `none`, `sb` or `hv`; has no effect if nothing is written.
     :param southbound: creates a client of the Southbound, to find late chassis.
@@ -72,6 +74,10 @@ def apply(
         current, step = _plan_or_keep(client, desired, present, expected)
         acl_guards = _check_acls(client, step, current, present, refuse)
         operations = [*step.guards, *step.operations, *acl_guards, logged(comment)]
+        if step.changed and diff:
+            from .collateral import collateral
+
+            step.before.update(collateral(client, desired.entity, current, step.operations))
         if step.changed and wait != "none":
             from ..._ovn.southbound.wait import increment
 
