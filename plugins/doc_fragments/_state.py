@@ -29,3 +29,19 @@ options:
       - Required if several rows have the same name.
     type: str
 """
+
+    LIST_ACTION = r"""
+options:
+  list_action:
+    description:
+      - What the task does with the entries of each list that it gives. This includes the backends of a load balancer's
+        virtual address, and the addresses of a DNS record. All other options are set as usual.
+      - V(replace) sets the complete list.
+      - V(add) adds the entries and keeps the others. It creates the row if it does not exist.
+      - V(remove) removes the entries and keeps the others. It ignores entries that are not in the list, and does
+        nothing if the row does not exist.
+      - Tasks with V(add) and V(remove) can run on many hosts at the same time. They cannot have C(state=absent).
+    type: str
+    choices: [replace, add, remove]
+    default: replace
+"""

@@ -29,6 +29,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
   - northbound.ovn._state
+  - northbound.ovn._state.list_action
 options:
   switch:
     description: Name or UUID of the logical switch. Required unless O(uuid) is given.

@@ -27,6 +27,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
   - northbound.ovn._state
+  - northbound.ovn._state.list_action
 options:
   name:
     description: Name of the group. Required unless O(uuid) is given.

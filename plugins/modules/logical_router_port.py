@@ -26,6 +26,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection.wait
   - northbound.ovn._match
   - northbound.ovn._state
+  - northbound.ovn._state.list_action
 options:
   router:
     description: Name or UUID of the logical router. Required to create a port. An existing port must be in this router.

@@ -28,6 +28,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
   - northbound.ovn._state
+  - northbound.ovn._state.list_action
 options:
   router:
     description: Name or UUID of the logical router. Required unless O(uuid) is given.

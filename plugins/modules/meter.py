@@ -26,6 +26,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
   - northbound.ovn._state
+  - northbound.ovn._state.list_action
 options:
   name:
     description: Name of the meter. Names that begin with two underscores are reserved for OVN. Required unless O(uuid)

@@ -26,6 +26,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection.wait
   - northbound.ovn._match
   - northbound.ovn._state
+  - northbound.ovn._state.list_action
 options:
   name:
     description: Name of the mirror. Required unless O(uuid) is given.

@@ -26,6 +26,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
   - northbound.ovn._state
+  - northbound.ovn._state.list_action
 options:
   name:
     description:
@@ -35,7 +36,8 @@ options:
     type: str
   ports:
     description:
-      - Names or UUIDs of the logical switch ports in the group. Ports that you do not list are removed from the group.
+      - Names or UUIDs of the logical switch ports in the group. Ports that you do not list are removed from the group,
+        unless you set O(list_action).
       - OVN removes a deleted port from the group. If the port is created again, run this task again.
     type: list
     elements: str
@@ -69,7 +71,14 @@ EXAMPLES = r"""
 - name: Remove one port from the group
   northbound.ovn.port_group:
     name: web
-    ports: [web-1]
+    ports: [web-2]
+    list_action: remove
+
+- name: Add one port to the group, and keep the others
+  northbound.ovn.port_group:
+    name: web
+    ports: [web-2]
+    list_action: add
 
 - name: Remove the group and its ACLs, but not its ports
   northbound.ovn.port_group:

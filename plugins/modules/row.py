@@ -28,6 +28,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection.any
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
+  - northbound.ovn._state.list_action
 options:
   table:
     description: Name of the table, spelled as in the manual of the database.
@@ -234,7 +235,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.any_table.desired import RowOptions, desired_row
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.any_table.owned import refuse_database
-from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import manage
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage import LIST_SPEC, manage
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     ANY_SPEC,
     DATABASE_SPEC,
@@ -264,7 +265,7 @@ _ROW = {
 
 def main() -> None:
     """Run the module."""
-    module = start({**ANY_SPEC, **DATABASE_SPEC, **WAIT_SPEC, **STATE_SPEC, **UUID_SPEC, **_ROW})
+    module = start({**ANY_SPEC, **DATABASE_SPEC, **WAIT_SPEC, **STATE_SPEC, **UUID_SPEC, **LIST_SPEC, **_ROW})
     params = module.params
     present = params["state"] == "present"
     wanted = RowOptions(

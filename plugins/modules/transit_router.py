@@ -25,6 +25,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection.ic
   - northbound.ovn._connection.ic_wait
   - northbound.ovn._state
+  - northbound.ovn._state.list_action
 options:
   name:
     description:

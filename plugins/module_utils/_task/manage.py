@@ -14,10 +14,11 @@ from typing import Any, Callable, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._base.errors import InvalidValue
 from .._base.ovsdb.client import Client
 from .._manage.rows.advice import spaces, summary
 from .._manage.rows.apply import apply
-from .._manage.rows.desired import Desired, desired
+from .._manage.rows.desired import Desired, ListAction, desired
 from .._manage.rows.expected import ExpectedRows
 from .._manage.rows.unchanged import KNOWN, REFUSALS, changing
 from .._ovn.match.columns import has_matches
@@ -38,6 +39,10 @@ from .module import (
     warn,
 )
 from .outcome import guarded
+
+LIST_SPEC: dict[str, Any] = {
+    "list_action": {"type": "str", "choices": [action.value for action in ListAction], "default": "replace"}
+}
 
 
 def run(entity: Entity) -> None:
@@ -74,6 +79,8 @@ def _row_spec(entity: Entity) -> dict[str, Any]:
         spec.update(MATCH_SPEC)
     if entity.table == "ACL":
         spec.update(REFUSE_SPEC)
+    if entity.has_lists:
+        spec.update(LIST_SPEC)
     if not entity.permanent:
         spec.update(STATE_SPEC)
     if not entity.singleton:
@@ -102,7 +109,8 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
     try:
         return attempt(module.params)
     except REFUSALS as refusal:
-        if refusal.written or module.params.get("state") == "absent":
+        removes = module.params.get("state") == "absent" or module.params.get("list_action") == "remove"
+        if refusal.written or removes:
             raise
         with closing(client):
             remainder = changing(client, entity, module.params)
@@ -123,6 +131,13 @@ def manage(
     """
     params = module.params
     present = params.get("state") != "absent"
+    list_action = ListAction(params.get("list_action", "replace"))
+    if not present and list_action is not ListAction.REPLACE:
+        raise InvalidValue(
+            f"{list_action.value} cannot be combined with state: absent, which removes the whole row",
+            option="list_action",
+            remedy="to remove only the listed entries, set list_action: remove and omit state",
+        )
     expected = ExpectedRows() if module.check_mode and present else None
     with closing(client):
         wanted = describe(client, expected)
@@ -130,7 +145,7 @@ def manage(
             return _nothing_to_do(module)
         outcome = apply(
             client,
-            wanted,
+            replace(wanted, list_action=list_action),
             present=present,
             check=module.check_mode,
             diff=module._diff,

@@ -15,8 +15,9 @@ from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import commit
 from ..._ovn.match.acl_terms import NO_DEFAULT, STOPS
 from .current import Current
-from .desired import Desired
+from .desired import Desired, ListAction
 from .expected import ExpectedRows
+from .list_entries import with_complete_lists, without_removed_entries
 from .plan import NEW, Plan, plan
 from .read import read
 from .refuse import refuse_to_remove, refuse_unusable
@@ -122,7 +123,10 @@ def _plan_or_keep(
 def _plan_checked(
     client: Client, desired: Desired, present: bool, expected: Optional[ExpectedRows]
 ) -> tuple[Current, Plan]:
-    current = read(client, desired, present, expected)
+    current = read(client, without_removed_entries(desired), present, expected)
+    if desired.list_action is ListAction.REMOVE and not current.row:
+        return current, Plan()
+    desired = with_complete_lists(desired, current, client.schema)
     if present:
         refuse_unusable(client, desired, current)
     else:

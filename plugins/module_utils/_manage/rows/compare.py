@@ -27,7 +27,7 @@ class RowComparison:
 
     def __init__(self, current: Current, schema: Schema, literal: bool = False) -> None:
         self._literal = literal
-        self._uuids = current.uuids
+        self._uuid_of = current.uuid_of
         self._schema = schema
         self._columns: dict[tuple[str, str], Column] = {}
 
@@ -84,10 +84,10 @@ class RowComparison:
     def _resolved(self, table: str, names: Any) -> Any:
         """Return the value of a column of references with uuids in place of names."""
         if isinstance(names, list):
-            return sorted({self._uuids[table, name] for name in names})
+            return sorted({self._uuid_of(table, name) for name in names})
         if isinstance(names, dict):
-            return {key: None if name is None else self._uuids[table, name] for key, name in names.items()}
-        return self._uuids[table, names]
+            return {key: None if name is None else self._uuid_of(table, name) for key, name in names.items()}
+        return self._uuid_of(table, names)
 
     def _column(self, entity: Entity, name: str) -> Column:
         column = self._columns.get((entity.table, name))

@@ -59,6 +59,12 @@ class Current:
     reported_next_hops: set[str] = field(default_factory=set)
     name_guards: list[dict[str, Any]] = field(default_factory=list)
 
+    def uuid_of(self, table: str, name: str) -> str:
+        """Return the uuid for a name in the task, or for the uuid of a row that the current row refers to."""
+        if (table, name) not in self.uuids and name in self.names:
+            return name
+        return self.uuids[table, name]
+
     def all_names(self) -> dict[str, str]:
         """Return every known name by uuid. For rows that the task names, this is the name or uuid from the task."""
         return {**self.names, **{uuid: name for (_table, name), uuid in reversed(self.uuids.items())}}

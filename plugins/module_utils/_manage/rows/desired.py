@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from enum import Enum
 from typing import TYPE_CHECKING, Any, Callable, Optional
 
 from ..._base.errors import InvalidValue
@@ -25,6 +26,14 @@ Native = Callable[[Entity, Column, Any, str], Any]
 OTHERS = "*"  # with the value null, this key removes all keys of a map that are not given
 
 
+class ListAction(Enum):
+    """What a task does with the entries of its lists."""
+
+    REPLACE = "replace"
+    ADD = "add"
+    REMOVE = "remove"
+
+
 @dataclass
 class Desired:
     """The desired state of one row.
@@ -40,6 +49,7 @@ class Desired:
     :param conditions: further conditions that identify the row, for a select.
     :param unique: at most one row of the table can match `conditions`.
     :param label: the row's name in messages; by default derived from its identity.
+    :param list_action: applies to the lists in `columns`, `children` and `attachments`.
     """
 
     entity: Entity
@@ -53,6 +63,7 @@ class Desired:
     conditions: tuple[tuple[str, str, Any], ...] = ()
     unique: bool = False
     label: str = ""
+    list_action: ListAction = ListAction.REPLACE
 
     @property
     def is_unique(self) -> bool:

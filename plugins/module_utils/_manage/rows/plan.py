@@ -15,6 +15,7 @@ from ..._ovn.tables.declare import Child, Entity, Parent
 from .compare import RowComparison
 from .current import Current, StoredRow
 from .desired import Desired, within
+from .names import with_names
 from .operations import Operation, changed_values, delete, mutate, unchanged, update_references, writes
 from .other_owners import refuse_change, refuse_removal
 from .pairing import match
@@ -266,17 +267,19 @@ class Planner:
 
     def _attach(self, reference: list[str]) -> dict[str, list[str]]:
         """Add the operations that add or remove references from other rows to this one; return these options."""
+        options = {}
         for attachment in self.entity.attachments:
             if attachment.option not in self.desired.attachments:
                 continue
             names = self.desired.attachments[attachment.option]
-            wanted = {self.current.uuids[attachment.table, name] for name in names}
+            wanted = {self.current.uuid_of(attachment.table, name) for name in names}
+            options[attachment.option] = with_names(list(wanted), self.current.all_names())
             actual = set(self.current.attached.get(attachment.option, []))
             for uuid in sorted(wanted - actual):
                 self.result.operations += update_references(attachment.table, uuid, attachment.column, [reference], [])
             for uuid in sorted(actual - wanted):
                 self.result.operations += update_references(attachment.table, uuid, attachment.column, [], [reference])
-        return dict(self.desired.attachments)
+        return options
 
     def _insert_into_parent(self, holder: Parent, uuid: Optional[str]) -> None:
         """Insert the new row into its parent.

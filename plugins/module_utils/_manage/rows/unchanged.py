@@ -18,6 +18,7 @@ from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Entity
 from .current import Current
 from .desired import OTHERS, Desired, as_stored, desired, is_whole_map, valid_or_stored
+from .list_entries import with_complete_lists, without_removed_entries
 from .plan import Plan, Planner
 from .read import find
 
@@ -52,7 +53,8 @@ def unchanged(client: Client, desired: Desired) -> Optional[tuple[Current, Plan]
     if not client.schema.has_all(desired.entity.table, desired.columns):
         return None
     try:
-        current = find(client, desired)
+        current = find(client, without_removed_entries(desired))
+        desired = with_complete_lists(desired, current, client.schema)
         plan = Planner(desired, current, client.schema).plan(True) if current.row else None
     except OvsdbError:
         return None

@@ -55,6 +55,7 @@ class Column:
     :param check: returns the canonical form of a value, of an element of a list or of a value of a map.
     :param key_check: the same for the keys of a map.
     :param keys: the keys of a map that OVN reads, with the checks of their values. Users can also set other keys.
+    :param separator: each value of the map is a list, whose entries this string separates.
     :param spellings: the database can contain a value in several spellings, such as addresses, so the server cannot
         search for it.
     :param empty: the meaning of an empty column. Setting this value on an empty column changes nothing.
@@ -84,6 +85,7 @@ class Column:
     check: Optional[Check] = None
     key_check: Optional[Check] = None
     keys: Mapping[str, Key] = field(default_factory=dict, repr=False)
+    separator: str = ""
     spellings: bool = False
     empty: Any = None
     ref: Optional[Ref] = None
@@ -330,6 +332,12 @@ class Entity:
     def permanent(self) -> bool:
         """Whether the table contains a single row that always exists."""
         return self.singleton and not self.parents
+
+    @property
+    def has_lists(self) -> bool:
+        """Whether an option takes a list."""
+        has_list_column = any(column.type == "list" for column in self.columns)
+        return has_list_column or bool(self.attachments) or any(not child.single for child in self.children)
 
     def column(self, option: str) -> Column:
         """Return the column that an option sets.

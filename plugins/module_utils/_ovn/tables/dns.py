@@ -65,7 +65,7 @@ DNS = Entity(
     identity=("name",),
     columns=(
         NAME,
-        Column("records", "dict", check=answer, key_check=domain),
+        Column("records", "dict", check=answer, key_check=domain, separator=" "),
         Column("options", "dict", keys=RESOLVER, since="24.03"),
         EXTERNAL_IDS,
     ),

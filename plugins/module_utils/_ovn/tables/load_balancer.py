@@ -127,7 +127,7 @@ LOAD_BALANCER = Entity(
     identity=("name",),
     columns=(
         Column("name", check=syntax.non_empty),
-        Column("vips", "dict", check=backends.backends, key_check=backends.vip),
+        Column("vips", "dict", check=backends.backends, key_check=backends.vip, separator=","),
         Column("protocol", choices=("tcp", "udp", "sctp"), empty="tcp"),
         Column(
             "ip_port_mappings",
