@@ -141,6 +141,13 @@ options:
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
     type: dict
+  additional:
+    description:
+      - Set this if you want the ACL in addition to one in the same switch or port group that has the same O(name), or
+        differs only in O(priority). Otherwise, the task warns when it creates such an ACL, because an edited task
+        leaves the old one in effect.
+    type: bool
+    default: false
 seealso:
   - module: northbound.ovn.port_group
   - module: northbound.ovn.address_set

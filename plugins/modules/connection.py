@@ -61,6 +61,12 @@ options:
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
     type: dict
+  additional:
+    description:
+      - Set this if you want the connection in addition to one that listens on the same port. Otherwise, the task warns
+        when it creates such a connection, because an edited task leaves the old one in effect.
+    type: bool
+    default: false
 seealso:
   - module: northbound.ovn.ssl
   - name: ovn-nb(5)

@@ -97,6 +97,12 @@ options:
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
     type: dict
+  additional:
+    description:
+      - Set this if you want the policy in addition to one with the same O(match) and O(action). Otherwise, the task
+        warns when it creates such a policy, because an edited task leaves the old one in effect.
+    type: bool
+    default: false
 seealso:
   - module: northbound.ovn.logical_router
   - module: northbound.ovn.logical_router_static_route

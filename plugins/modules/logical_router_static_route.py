@@ -83,6 +83,14 @@ options:
       - Keys and values for other programs; OVN ignores them.
       - C(ic-learned-route) belongs to C(ovn-ic) and cannot be set.
     type: dict
+  additional:
+    description:
+      - Set this if you want the route in addition to one to the same network (ECMP). Otherwise, the task warns when it
+        creates such a route, because an edited task leaves the old one in effect.
+      - O(selection_fields), and C(ecmp_symmetric_reply) in O(options), also prevent the warning.
+    type: bool
+    default: false
+    aliases: [ecmp]
 seealso:
   - module: northbound.ovn.bfd
   - module: northbound.ovn.logical_router
@@ -115,6 +123,7 @@ EXAMPLES = r"""
     router: edge
     ip_prefix: 0.0.0.0/0
     nexthop: 192.0.2.2
+    ecmp: true
 
 - name: Create a BFD session with the second next hop
   northbound.ovn.bfd:

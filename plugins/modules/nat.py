@@ -109,6 +109,13 @@ options:
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
     type: dict
+  additional:
+    description:
+      - Set this if you want the rule in addition to one with the same O(type) and addresses, or to another V(dnat) rule
+        for O(logical_ip). Otherwise, the task warns when it creates such a rule, because an edited task leaves the old
+        one in effect.
+    type: bool
+    default: false
 seealso:
   - module: northbound.ovn.logical_router
   - module: northbound.ovn.logical_router_port

@@ -67,6 +67,12 @@ options:
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
     type: dict
+  additional:
+    description:
+      - Set this if you want the rule in addition to one with the same O(match) and O(direction). Otherwise, the task
+        warns when it creates such a rule, because an edited task leaves the old one in effect.
+    type: bool
+    default: false
 seealso:
   - module: northbound.ovn.logical_switch
   - module: northbound.ovn.acl

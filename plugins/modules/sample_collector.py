@@ -46,6 +46,12 @@ options:
   external_ids:
     description: Keys and values for other programs; OVN ignores them.
     type: dict
+  additional:
+    description:
+      - Set this if you want the collector in addition to one with the same O(name). Otherwise, the task warns when it
+        creates such a collector, because an edited task leaves the old one in effect.
+    type: bool
+    default: false
 seealso:
   - module: northbound.ovn.acl
   - module: northbound.ovn.sampling_app

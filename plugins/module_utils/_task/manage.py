@@ -81,6 +81,10 @@ def _row_spec(entity: Entity) -> dict[str, Any]:
         spec.update(REFUSE_SPEC)
     if entity.has_lists:
         spec.update(LIST_SPEC)
+    if entity.similar:
+        spec["additional"] = {"type": "bool", "default": False}
+    if entity.table == "Logical_Router_Static_Route":
+        spec["additional"]["aliases"] = ["ecmp"]
     if not entity.permanent:
         spec.update(STATE_SPEC)
     if not entity.singleton:
@@ -145,7 +149,7 @@ def manage(
             return _nothing_to_do(module)
         outcome = apply(
             client,
-            replace(wanted, list_action=list_action),
+            replace(wanted, list_action=list_action, additional=params.get("additional", False)),
             present=present,
             check=module.check_mode,
             diff=module._diff,

@@ -137,6 +137,10 @@ def _plan_checked(
     current.warnings += warnings
     if present and step.changed:
         _check_addresses(client, desired.entity.table, step, current)
+    if present and not current.row and desired.entity.similar and not desired.additional:
+        from .similar_rows import similar_rows
+
+        current.warnings += similar_rows(client, desired, current)
     return current, step
 
 

@@ -31,6 +31,7 @@ class Current:
     :param holders: every column that holds the row, each with the uuid of its parent.
     :param has_other_parents: the row also has parents that the task does not name.
     :param found: the select that searched for the row, and its result; guards the creation.
+    :param siblings: all rows in the parent's column, if the search needed them.
     :param uuids: the uuid of each row that the desired row names, by table and name.
     :param names: the name of each row that the current row refers to, by uuid.
     :param attached: the uuids of the rows that refer to the row, by option.
@@ -49,6 +50,7 @@ class Current:
     holders: list[tuple[Parent, str]] = field(default_factory=list)
     has_other_parents: bool = False
     found: Optional[tuple[Select, list[WireRow]]] = None
+    siblings: Optional[list[WireRow]] = None
     uuids: dict[tuple[str, str], str] = field(default_factory=dict)
     names: dict[str, str] = field(default_factory=dict)
     attached: dict[str, list[str]] = field(default_factory=dict)

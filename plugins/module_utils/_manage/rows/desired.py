@@ -50,6 +50,7 @@ class Desired:
     :param unique: at most one row of the table can match `conditions`.
     :param label: the row's name in messages; by default derived from its identity.
     :param list_action: applies to the lists in `columns`, `children` and `attachments`.
+    :param additional: the user wants the row in addition to similar ones.
     """
 
     entity: Entity
@@ -64,6 +65,7 @@ class Desired:
     unique: bool = False
     label: str = ""
     list_action: ListAction = ListAction.REPLACE
+    additional: bool = False
 
     @property
     def is_unique(self) -> bool:

@@ -83,38 +83,39 @@ def find(
     if current.holder and not current.parent:  # the single row of its table, which is created with its first child
         current.found = (Select(current.holder.table, (), ("_uuid",)), [])
         return current
-    candidates = _candidates(client, desired, current, present)
-    if len(candidates) > 1:
-        uuids = ", ".join(uuids_of(candidates))
+    rows = candidates(client, desired, current, present)
+    if len(rows) > 1:
+        uuids = ", ".join(uuids_of(rows))
         raise Ambiguous(
-            f"{desired}: {len(candidates)} rows match ({uuids})",
+            f"{desired}: {len(rows)} rows match ({uuids})",
             remedy="set uuid to select one",
             table=desired.entity.table,
             object=str(desired),
             details=uuids,
         )
-    if candidates:
-        current.row = row_of(desired.entity, candidates[0], schema)
+    if rows:
+        current.row = row_of(desired.entity, rows[0], schema)
         _read_around(client, desired, current, current.row)
     return current
 
 
-def _candidates(client: Client, desired: Desired, current: Current, present: bool) -> list[WireRow]:
+def candidates(client: Client, desired: Desired, current: Current, present: bool) -> list[WireRow]:
     """Return the rows that match the desired identity, with all declared columns.
 
     Store the select in `current.found`.
     """
     schema = client.schema
     if desired.parent and current.parent and _needs_siblings(desired):
-        parent, _name = desired.parent
-        select = Select(parent.table, by_uuid(current.parent), (parent.column,))
-        (parents,) = client.select(select)
-        current.found = (select, parents)
-        selects = [_whole_rows(desired.entity, by_uuid(uuid), schema) for uuid in held_by(parent, parents, schema)]
-        siblings = list(chain.from_iterable(client.select(*selects)))
-        fitting = _fitting(desired, siblings, current, schema)
+        if current.siblings is None:
+            parent, _name = desired.parent
+            select = Select(parent.table, by_uuid(current.parent), (parent.column,))
+            (parents,) = client.select(select)
+            current.found = (select, parents)
+            selects = [_whole_rows(desired.entity, by_uuid(uuid), schema) for uuid in held_by(parent, parents, schema)]
+            current.siblings = list(chain.from_iterable(client.select(*selects)))
+        fitting = _fitting(desired, current.siblings, current, schema)
         if present and not fitting:
-            _refuse_rival(client, desired, siblings, current)
+            _refuse_rival(client, desired, current.siblings, current)
         return fitting
     select = _whole_rows(desired.entity, conditions(desired, schema), schema)
     (rows,) = client.select(select)
@@ -208,16 +209,16 @@ def matches(desired: Desired, wire: WireRow, current: Current, schema: Schema) -
     return True
 
 
-def _members(client: Client, desired: Desired, current: Current, candidates: list[WireRow]) -> list[WireRow]:
-    """Return the candidates that are in the desired parent."""
-    if not desired.parent or not candidates:
-        return candidates
+def _members(client: Client, desired: Desired, current: Current, rows: list[WireRow]) -> list[WireRow]:
+    """Return those of some rows that are in the desired parent."""
+    if not desired.parent or not rows:
+        return rows
     parent, _name = desired.parent
     is_parent = ("_uuid", "==", ["uuid", current.parent])
     selects = []
-    for row in candidates:
+    for row in rows:
         selects.append(Select(parent.table, (is_parent, (parent.column, "includes", row["_uuid"])), ("_uuid",)))
-    return [row for row, rows in zip(candidates, client.select(*selects)) if rows]
+    return [row for row, parents in zip(rows, client.select(*selects)) if parents]
 
 
 def _read_shared(client: Client, desired: Desired, current: Current) -> None:

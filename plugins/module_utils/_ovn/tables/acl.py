@@ -10,7 +10,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
-from .declare import Child, Children, Column, Entity, InvalidRow, Parent, Ref
+from .declare import Child, Children, Column, Entity, InvalidRow, Parent, Ref, Similar
 from .keys import TEMPLATES
 from .sample_collector import SAMPLE
 from .service_keys import RULE
@@ -61,5 +61,6 @@ ACL = Entity(
         Child("sample_est", SAMPLE, since="24.09", single=True, shared=True),
     ),
     prepare=_check_acl,
+    similar=(Similar(("name",)), Similar(("match", "direction", "action", "tier", "apply_after_lb"))),
     consults=frozenset({"action", "direction", "label", "options"}),
 )

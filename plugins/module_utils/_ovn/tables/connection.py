@@ -9,7 +9,7 @@ import re
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Column, Entity, Parent
+from .declare import Column, Entity, Parent, Similar
 
 _HOST = r"(?:\[[^\[\]\s]+\]|[^\[\]:/\s]+)"
 _TARGET = re.compile(
@@ -51,6 +51,11 @@ def _port(text: str | None, least: int) -> str:
     return f":{int(text)}"
 
 
+def _listening_port(text: str) -> str:
+    match = _TARGET.fullmatch(text)
+    return (match["listen"] or "") if match else ""
+
+
 def _connection(database: str, parent: str) -> Entity:
     return Entity(
         database=database,
@@ -65,6 +70,7 @@ def _connection(database: str, parent: str) -> Entity:
             Column("other_config", "dict"),
             EXTERNAL_IDS,
         ),
+        similar=(Similar(("target",), part=_listening_port),),
     )
 
 

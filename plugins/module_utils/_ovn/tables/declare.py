@@ -256,6 +256,22 @@ class Foreign:
     beside: bool = False
 
 
+@dataclass(frozen=True)
+class Similar:
+    """The options that a new row shares with an existing row of its parent that it was probably meant to replace.
+
+    An edited task adds such a row if the edit changes the row's identity.
+
+    :param options: the first one must have a value. Any other one that a task omits must be empty in the existing row.
+    :param part: returns the part of the first option's value that must be equal, if not all of it; empty for none.
+    :param unless: whether the desired native columns show that the user means to have both rows.
+    """
+
+    options: tuple[str, ...]
+    part: Optional[Callable[[str], str]] = None
+    unless: Optional[Callable[[Mapping[str, Any]], bool]] = None
+
+
 class InvalidRow(InvalidValue, ValueError):
     """The columns of a row do not fit together. `option` is `None` if several options are equally concerned."""
 
@@ -283,6 +299,7 @@ class Entity:
         all. Large documents are compared without the others.
     :param rivals: returns options with values, from the desired native columns. A row of the same parent with these
         values conflicts with a new one. Empty if there is no such conflict.
+    :param similar: a module warns if it creates a row beside such a row.
     :param newer: called with the desired native columns and those of the current row; returns the part that an older
         release silently ignores, with the first release that supports it. For features that do not change the schema.
     """
@@ -299,6 +316,7 @@ class Entity:
     prepare: Optional[Prepare] = None
     consults: Optional[frozenset[str]] = None
     rivals: Optional[Callable[[dict[str, Any]], dict[str, Any]]] = None
+    similar: tuple[Similar, ...] = ()
     newer: Optional[Callable[[dict[str, Any], dict[str, Any]], Optional[tuple[str, str]]]] = None
     foreign: tuple[Foreign, ...] = ()
     database: str = "OVN_Northbound"

@@ -10,7 +10,7 @@ from typing import Any
 from . import syntax
 from .bfd import BFD_SESSION, check_sessions
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, InvalidRow, Parent, Ref
+from .declare import Children, Column, Entity, InvalidRow, Parent, Ref, Similar
 from .keys import TEMPLATES
 from .router_keys import POLICY
 
@@ -96,4 +96,5 @@ LOGICAL_ROUTER_POLICY = Entity(
         EXTERNAL_IDS,
     ),
     prepare=_check_policy,
+    similar=(Similar(("match", "action", "chain")),),
 )

@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
 from . import syntax
 from .bfd import BFD_SESSION, check_sessions
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, Foreign, InvalidRow, Parent
+from .declare import Children, Column, Entity, Foreign, InvalidRow, Parent, Similar
 from .router_keys import STATIC_ROUTE
 
 SELECTION_FIELDS = ("eth_src", "eth_dst", "ip_proto", "ip_src", "ip_dst", "ipv6_src", "ipv6_dst", "tp_src", "tp_dst")
@@ -61,6 +62,12 @@ def _rivals_of_route(desired: dict[str, Any]) -> dict[str, Any]:
     return network if desired.get("nexthop") == "discard" else {**network, "nexthop": "discard"}
 
 
+def _is_for_ecmp(desired: Mapping[str, Any]) -> bool:
+    """Whether a route has a setting that only makes sense with several next hops."""
+    is_symmetric = desired.get("options", {}).get("ecmp_symmetric_reply") == "true"
+    return is_symmetric or bool(desired.get("selection_fields"))
+
+
 def _newer_route(desired: dict[str, Any], current: dict[str, Any]) -> tuple[str, str] | None:
     if "ip_prefix" not in desired and "nexthop" not in desired:
         return None
@@ -90,5 +97,6 @@ LOGICAL_ROUTER_STATIC_ROUTE = Entity(
     prepare=_check_route,
     foreign=(Foreign("external_ids", "ic-learned-route", beside=True),),
     rivals=_rivals_of_route,
+    similar=(Similar(("ip_prefix", "policy", "route_table"), unless=_is_for_ecmp),),
     newer=_newer_route,
 )

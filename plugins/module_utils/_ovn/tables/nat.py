@@ -9,7 +9,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, InvalidRow, Parent, Ref
+from .declare import Children, Column, Entity, InvalidRow, Parent, Ref, Similar
 from .forms import Form
 from .router_keys import NAT_RULE
 
@@ -99,4 +99,9 @@ NAT = Entity(
     ),
     prepare=_prepare_nat,
     rivals=_nat_rivals,
+    similar=(
+        Similar(("external_ip", "logical_ip", "type", "gateway_port")),
+        # The other types translate the source address, and two such rules for one host have their own warning.
+        Similar(("logical_ip", "type", "gateway_port"), unless=lambda rule: rule["type"] != "dnat"),
+    ),
 )

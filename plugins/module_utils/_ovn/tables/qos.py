@@ -9,7 +9,7 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, InvalidRow, Parent
+from .declare import Children, Column, Entity, InvalidRow, Parent, Similar
 from .keys import TEMPLATES
 
 _RANGES = {"dscp": range(64), "mark": range(1, 1 << 32)}  # newer schemas allow the range of mark for dscp too
@@ -55,4 +55,5 @@ QOS = Entity(
         EXTERNAL_IDS,
     ),
     prepare=_check_qos,
+    similar=(Similar(("match", "direction")),),
 )

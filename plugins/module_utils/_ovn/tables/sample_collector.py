@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, InvalidRow, Ref
+from .declare import Children, Column, Entity, InvalidRow, Ref, Similar
 
 
 def _check_collector(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
@@ -34,6 +34,7 @@ SAMPLE_COLLECTOR = Entity(
         EXTERNAL_IDS,
     ),
     prepare=_check_collector,
+    similar=(Similar(("name",)),),
 )
 
 SAMPLE = Entity(
