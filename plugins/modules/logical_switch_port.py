@@ -18,7 +18,8 @@ description:
   - The name is unique in the whole database. To move a port to another switch, remove it and create it again.
   - OVN removes a deleted port from its port groups, and does not add it again when the port is created again. A port
     cannot be removed while a network function uses it.
-  - OVN writes the C(up), C(tag) and C(dynamic_addresses) columns, which you can read with M(northbound.ovn.nb_info).
+  - With O(wait), the task returns the addresses and the tag that OVN chooses. If they are still missing, it waits even
+    if it changes nothing. To read the C(up) column, use M(northbound.ovn.nb_info).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -263,6 +264,12 @@ row:
       type: list
       elements: str
       sample: ["02:00:00:00:00:01 10.1.0.11"]
+    dynamic_addresses:
+      description: MAC address and IP addresses that OVN has assigned, separated by spaces. Without O(wait), and in check
+        mode, this is C(null) if the task changes O(addresses).
+      returned: when O(addresses) contains V(dynamic)
+      type: str
+      sample: 0a:00:00:01:00:03 10.1.0.2
     port_security:
       description: Addresses that the port can send from and receive packets for.
       returned: when the row exists

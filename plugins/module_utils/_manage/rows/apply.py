@@ -14,6 +14,7 @@ from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import commit
 from ..._ovn.match.acl_terms import NO_DEFAULT, STOPS
+from ..._ovn.tables.declare import Entity
 from .current import Current
 from .desired import Desired, ListAction
 from .expected import ExpectedRows
@@ -102,7 +103,34 @@ def apply(
             e.written = True
             raise
     committed = (done.lost or done.last).plan
-    return RowResult(committed.changed, committed.before, committed.after, done.last.plan.row, uuid, warnings)
+    row = done.last.plan.row
+    if row:
+        waits = wait != "none" and not check
+        row = _with_assigned_values(client, desired.entity, row, uuid, committed, southbound if waits else None)
+    return RowResult(committed.changed, committed.before, committed.after, row, uuid, warnings)
+
+
+def _with_assigned_values(
+    client: Client,
+    entity: Entity,
+    row: dict[str, Any],
+    uuid: Optional[str],
+    committed: Plan,
+    southbound: Optional[Callable[[], Client]],
+) -> dict[str, Any]:
+    """Add the values that ovn-northd chooses to a row of the result.
+
+    :param southbound: `None` if the task must not wait.
+    """
+    requested = [assigned for assigned in entity.assigned if assigned.is_requested(row[assigned.option])]
+    if not requested:
+        return row
+    from .assigned_values import AssignedValues
+
+    values = AssignedValues(client, entity.table, uuid, requested)
+    if southbound:
+        return row | values.awaited(southbound)
+    return values.known(committed) | row
 
 
 def _plan_or_keep(

@@ -272,6 +272,19 @@ class Similar:
     unless: Optional[Callable[[Mapping[str, Any]], bool]] = None
 
 
+@dataclass(frozen=True)
+class Assigned:
+    """A column in which ovn-northd stores the value that it chooses for a row. Modules return it.
+
+    :param option: the option that asks for the value.
+    :param is_requested: whether a value of this option does so.
+    """
+
+    column: str
+    option: str
+    is_requested: Callable[[Any], bool]
+
+
 class InvalidRow(InvalidValue, ValueError):
     """The columns of a row do not fit together. `option` is `None` if several options are equally concerned."""
 
@@ -318,6 +331,7 @@ class Entity:
     rivals: Optional[Callable[[dict[str, Any]], dict[str, Any]]] = None
     similar: tuple[Similar, ...] = ()
     newer: Optional[Callable[[dict[str, Any], dict[str, Any]], Optional[tuple[str, str]]]] = None
+    assigned: tuple[Assigned, ...] = ()
     foreign: tuple[Foreign, ...] = ()
     database: str = "OVN_Northbound"
 

@@ -12,7 +12,7 @@ from typing import Any, Optional
 from ..._base.addresses import parse_entry
 from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
-from .declare import Child, Children, Column, Entity, Foreign, InvalidRow, Parent, Ref
+from .declare import Assigned, Child, Children, Column, Entity, Foreign, InvalidRow, Parent, Ref
 from .keys import Addition
 from .named import NAMED_DHCP_OPTIONS
 from .service_keys import HEALTH_CHECK
@@ -173,6 +173,10 @@ LOGICAL_SWITCH_PORT = Entity(
     ),
     children=(Child("health_checks", LOGICAL_SWITCH_PORT_HEALTH_CHECK, since="26.03"),),
     prepare=_check_port,
+    assigned=(
+        Assigned("dynamic_addresses", "addresses", lambda entries: "dynamic" in " ".join(entries).split()),
+        Assigned("tag", "tag_request", lambda tag: tag is not None),
+    ),
     consults=frozenset({"type", "parent_name", "tag_request", "tag", "addresses", "health_checks", "ha_chassis_group"}),
     # A user can have remote ports too. Tasks for these set the type.
     foreign=(Foreign("type", "remote"), Foreign("options", "interconn-tsp")),
