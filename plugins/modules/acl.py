@@ -16,7 +16,8 @@ description:
     matches are allowed, unless C(default_acl_drop) is set in O(northbound.ovn.nb_global#module:options).
   - An ACL is identified by its switch or port group, O(direction), O(priority), O(match), O(tier) and
     O(apply_after_lb). To change one of these options, remove the ACL and create another one, or give O(uuid). With
-    O(uuid) they are set like all other options. The O(name) only appears in logs.
+    O(uuid) they are set like all other options. The O(name) does not identify the ACL, but lets the task warn if
+    an edit leaves the old ACL in effect.
   - OVN stores any string as O(match), but C(ovn-controller) ignores an ACL whose match is not a valid expression. The
     module therefore rejects invalid expressions; see O(check_match). To test what an ACL does, use
     M(northbound.ovn.trace_info).

@@ -38,7 +38,7 @@ options:
   addresses:
     description:
       - IPv4 addresses or networks, IPv6 addresses or networks, or MAC addresses. Write networks in CIDR notation, or
-        with an arbitrary bit mask, such as V(10.0.5.0/255.0.255.0). Replaces the existing list.
+        with an arbitrary bit mask, such as V(10.0.5.0/255.0.255.0). See also O(list_action).
       - The module rejects a set that mixes address types, because C(ovn-controller) would skip the ACLs that use the
         set. An empty set matches nothing.
     type: list
@@ -68,6 +68,12 @@ EXAMPLES = r"""
   northbound.ovn.address_set:
     name: admins
     addresses: [10.9.0.0/24]
+
+- name: Add one address, and keep the others
+  northbound.ovn.address_set:
+    name: admins
+    addresses: [192.0.2.8]
+    list_action: add
 
 - name: Remove all addresses from the set
   northbound.ovn.address_set:

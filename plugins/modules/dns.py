@@ -49,7 +49,7 @@ options:
       - Needs OVN 24.03.
     type: dict
   switches:
-    description: Names or UUIDs of the logical switches whose ports get the answers. Replaces the existing list.
+    description: Names or UUIDs of the logical switches whose ports get the answers. See also O(list_action).
     type: list
     elements: str
   external_ids:

@@ -39,7 +39,7 @@ options:
   ha_chassis:
     description:
       - Chassis in the group.
-      - Chassis that are not in this list are removed. For the listed chassis, only the given options are changed.
+      - By default, other chassis are removed; see O(list_action). Only the given options of a chassis are changed.
     type: list
     elements: dict
     suboptions:

@@ -84,7 +84,7 @@ options:
     description:
       - Virtual addresses whose backends are checked. Backends that do not respond get no connections.
         O(ip_port_mappings) must list the backends.
-      - Health checks that are not in this list are removed. For the listed health checks, only the given options are
+      - Unless you set O(list_action), other health checks are removed. In the listed ones, only the given options are
         changed.
     type: list
     elements: dict
@@ -101,12 +101,12 @@ options:
         description: Keys and values for other programs.
         type: dict
   switches:
-    description: Names or UUIDs of the logical switches that use the load balancer. Replaces the existing list.
+    description: Names or UUIDs of the logical switches that use the load balancer. See also O(list_action).
     type: list
     elements: str
   routers:
     description:
-      - Names or UUIDs of the logical routers that use the load balancer. Replaces the existing list.
+      - Names or UUIDs of the logical routers that use the load balancer. See also O(list_action).
       - Before OVN 25.03, a router with several gateway ports does not support load balancers.
     type: list
     elements: str
@@ -157,6 +157,13 @@ EXAMPLES = r"""
     vips:
       "192.0.2.80:80": "10.1.0.11:8080,10.1.0.12:8080,10.1.0.13:8080"
       "[2001:db8::80]:80": null
+
+- name: Take one web server out, and keep the other backends
+  northbound.ovn.load_balancer:
+    name: www
+    vips:
+      "192.0.2.80:80": ["10.1.0.13:8080"]
+    list_action: remove
 
 - name: Remove the health checks and detach the load balancer from all switches
   northbound.ovn.load_balancer:

@@ -34,7 +34,7 @@ options:
     type: str
   load_balancer:
     description:
-      - Names or UUIDs of the load balancers in the group. Replaces the existing list.
+      - Names or UUIDs of the load balancers in the group. See also O(list_action).
       - OVN removes a deleted load balancer from its groups. If the load balancer is created again, run this task again.
     type: list
     elements: str

@@ -99,8 +99,8 @@ options:
     type: dict
   additional:
     description:
-      - Set this if you want the policy in addition to one with the same O(match) and O(action). Otherwise, the task
-        warns when it creates such a policy, because an edited task leaves the old one in effect.
+      - Set this if you want the policy in addition to one with the same O(match), O(action) and O(nexthops). Otherwise,
+        the task warns when it creates such a policy, because an edited task leaves the old one in effect.
     type: bool
     default: false
 seealso:

@@ -96,7 +96,7 @@ options:
     description:
       - The port's gateway chassis. Setting this option makes the port a gateway port, which is active on the running
         chassis with the highest priority.
-      - Chassis that are not in this list are removed. For the listed chassis, only the given options are changed.
+      - By default, other chassis are removed; see O(list_action). Only the given options of a chassis are changed.
     type: list
     elements: dict
     suboptions:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: logical_switch
-short_description: Manage logical switches
+short_description: Manage switches; start here for ovn-nbctl scripts
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows in the C(Logical_Switch) table of the OVN Northbound database.

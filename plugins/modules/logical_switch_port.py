@@ -265,8 +265,8 @@ row:
       elements: str
       sample: ["02:00:00:00:00:01 10.1.0.11"]
     dynamic_addresses:
-      description: MAC address and IP addresses that OVN has assigned, separated by spaces. Without O(wait), and in check
-        mode, this is C(null) if the task changes O(addresses).
+      description: MAC address and IP addresses that OVN has assigned, separated by spaces. Without O(wait), and in
+        check mode, this is C(null) if the task changes O(addresses).
       returned: when O(addresses) contains V(dynamic)
       type: str
       sample: 0a:00:00:01:00:03 10.1.0.2

@@ -48,7 +48,7 @@ options:
     description:
       - Rate limits. If the rate exceeds several of them, the highest one applies. Normally there is one. Required to
         create a meter.
-      - Replaces the existing list. Bands have no name, so the module keeps existing bands that match a list entry, and
+      - See also O(list_action). Bands have no name, so the module keeps existing bands that match a list entry, and
         reuses or removes the rest.
     type: list
     elements: dict

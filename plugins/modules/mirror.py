@@ -64,7 +64,7 @@ options:
     description:
       - Selects the packets that a mirror of type V(lport) copies. The matching rule with the highest priority applies.
         Packets that match no rule are copied. Needs OVN 25.09.
-      - Rules that are not in this list are removed.
+      - By default, other rules are removed; see O(list_action).
     type: list
     elements: dict
     suboptions:

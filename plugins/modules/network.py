@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network
-short_description: Manage subnets, workloads and groups
+short_description: "Start here: Define a whole network"
 version_added: 1.0.0
 description:
   - Creates a virtual network with subnets, workloads, load balancers and security groups, in one transaction. The
@@ -20,6 +20,7 @@ description:
     definition is removed from the network, because the module generates a document and applies it like
     M(northbound.ovn.topology) with O(northbound.ovn.topology#module:exact). If a change removes something, such as
     workloads, subnets or protections, a warning lists what is removed and shows the rollback command.
+  - To manage single rows as C(ovn-nbctl) does, start with M(northbound.ovn.logical_switch) instead.
   - The module reads the gateway chassis and the tunnel types from the Southbound.
   - Wherever a key takes a list, it also takes a single value. Names consist of letters, digits, hyphens, underscores
     and dots.

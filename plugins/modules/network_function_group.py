@@ -43,7 +43,7 @@ options:
     type: str
     choices: [inline, vtap]
   network_function:
-    description: Names or UUIDs of the network functions in the group. Replaces the existing list.
+    description: Names or UUIDs of the network functions in the group. See also O(list_action).
     type: list
     elements: str
   fallback:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: topology
-short_description: Manage a network as one document
+short_description: Manage many rows as one document
 version_added: 1.0.0
 description:
   - Applies a document that describes a virtual network to the OVN Northbound database. By default, the module uses a

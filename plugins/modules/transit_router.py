@@ -35,7 +35,7 @@ options:
   ports:
     description:
       - Ports of the router.
-      - Ports that you do not list are removed. For the listed ports, only the given options are changed.
+      - By default, other ports are removed; see O(list_action). Only the given options of a port are changed.
     type: list
     elements: dict
     suboptions:

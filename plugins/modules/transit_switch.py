@@ -35,7 +35,7 @@ options:
   ports:
     description:
       - Ports that C(ovn-ic) creates on the logical switch of every deployment. Needs OVN 26.09.
-      - Ports that you do not list are removed. For the listed ports, only the given options are changed.
+      - By default, other ports are removed; see O(list_action). Only the given options of a port are changed.
       - Ports that a deployment itself adds to its logical switch are not part of this list, and are kept.
     type: list
     elements: dict

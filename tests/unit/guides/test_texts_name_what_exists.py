@@ -168,7 +168,8 @@ def _options() -> dict[str, frozenset[str]]:
                 document,
                 *(documents[fragment, (kind or "documentation").upper()] for fragment, _dot, kind in fragments),
             ]
-            options[name] = frozenset(option for one in parts for option in one.get("options", {}))
+            specs = {option: spec for one in parts for option, spec in one.get("options", {}).items()}
+            options[name] = frozenset(specs).union(*(spec.get("aliases", ()) for spec in specs.values()))
     options[""] = frozenset(
         value
         for (_name, part), document in documents.items()

@@ -85,7 +85,7 @@ class Desired:
         if self.entity.singleton:
             return self.entity.table
         words = " ".join(str(value) for value in self.identity.values() if value != "")
-        where = f" in {self.parent[0].option} {self.parent[1]}" if self.parent else ""
+        where = f" in {self.parent[0].option} {self.parent[1]}" if self.parent and self.parent[0].option else ""
         return f"{self.entity.table} {words!r}{where}"
 
 

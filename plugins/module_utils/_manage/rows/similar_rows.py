@@ -35,7 +35,8 @@ def _find(client: Client, desired: Desired, current: Current, similar: Similar) 
     if not given.get(first) or (similar.unless and similar.unless(desired.columns)):
         return []
     equal = similar.options[1:] if similar.part else similar.options
-    search = replace(desired, identity={option: given.get(option, "") for option in equal})
+    empty = {option: [] if entity.column(option).type == "list" else "" for option in equal}
+    search = replace(desired, identity={option: given.get(option, empty[option]) for option in equal})
     rows = [row_of(entity, wire, client.schema) for wire in candidates(client, search, replace(current), present=False)]
     if not similar.part:
         return rows
@@ -48,7 +49,7 @@ def _warning(desired: Desired, similar: Similar, rows: list[StoredRow]) -> str:
     labels = [f"{identity_label(entity, options(entity, row.values, {}))!r} (uuid {row.uuid})" for row in rows]
     remedy = "remove the old row with state: absent"
     if any(parent.option for parent in entity.parents):
-        remedy += ", or manage the whole list with the topology module (owner, adopt and prune)"
+        remedy += ". For an exclusive list, move the rows to the topology module with adopt and prune"
     likeness = "a similar" if similar.part else "the same"
     return (
         f"{desired}: added beside {few(sorted(labels))} with {likeness} {similar.options[0]}, which stays in effect. "

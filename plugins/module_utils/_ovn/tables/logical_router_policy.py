@@ -96,5 +96,5 @@ LOGICAL_ROUTER_POLICY = Entity(
         EXTERNAL_IDS,
     ),
     prepare=_check_policy,
-    similar=(Similar(("match", "action", "chain")),),
+    similar=(Similar(("match", "action", "chain", "nexthops")),),
 )

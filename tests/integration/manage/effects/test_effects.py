@@ -445,3 +445,33 @@ def test_port_of_a_new_switch_gets_its_address(site: Site) -> None:
         },
     )
     assert str(site.nb.row("Logical_Switch_Port", ["name", "==", "new-1"])["dynamic_addresses"]).endswith(" 10.77.0.2")
+
+
+def test_example_of_the_readme(site: Site) -> None:
+    (example,) = re.findall(r"```yaml\n# switch\.yml\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
+    rows = {}
+    for task in yaml.safe_load(example)[0]["tasks"]:
+        ((name, options),) = ((key, value) for key, value in task.items() if key.startswith("northbound.ovn."))
+        module = name.rpartition(".")[2]
+        rows[module] = run_module(module, {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, **options})["row"]
+    assert rows["logical_switch_port"]["dynamic_addresses"].endswith(" 10.2.0.2")
+    assert rows["port_group"]["ports"] == ["front-1"]
+
+
+def test_dynamic_addresses_are_returned(site: Site) -> None:
+    def port(name: str, check: bool = False, **options: Any) -> Args:
+        given = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "switch": "assigning", "name": name}
+        return dict(run_module("logical_switch_port", given | options, check=check)["row"])
+
+    site.nb.ctl("ls-add", "assigning", "--", "set", "Logical_Switch", "assigning", "other_config:subnet=10.77.0.0/24")
+    dynamic = {"addresses": ["dynamic"], "wait": "sb"}
+    assert port("auto-1", check=True, **dynamic)["dynamic_addresses"] is None
+    assigned = port("auto-1", **dynamic)["dynamic_addresses"]
+    assert assigned.split()[1] == "10.77.0.2"
+    assert port("auto-1", **dynamic)["dynamic_addresses"] == assigned
+    assert port("auto-1", check=True, enabled=True)["dynamic_addresses"] == assigned
+    assert port("auto-1", addresses=["dynamic 10.77.0.9"])["dynamic_addresses"] is None, "the old ones are outdated"
+
+    assert port("auto-2", addresses=["dynamic"])["dynamic_addresses"] is None
+    assert port("auto-2", **dynamic)["dynamic_addresses"].split()[1].startswith("10.77.0.")
+    assert port("nested", parent_name="auto-2", tag_request=0, wait="sb")["tag"] == 1

@@ -95,7 +95,7 @@ def test_identity_of_acls(bench: Bench) -> None:
         MODULE,
         [
             Step(acl, f"acl-add web to-lport 1000 '{MATCH}' drop"),
-            Step({**acl, "priority": 1001}, f"acl-add web to-lport 1001 '{MATCH}' drop"),
+            Step({**acl, "priority": 1001, "additional": True}, f"acl-add web to-lport 1001 '{MATCH}' drop"),
             Step({**acl, "match": "ip4"}, "acl-add web to-lport 1000 ip4 drop"),
             Step({**acl, "direction": "from-lport", "match": "ip4"}, "acl-add web from-lport 1000 ip4 drop"),
         ],

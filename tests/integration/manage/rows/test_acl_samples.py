@@ -225,11 +225,12 @@ def test_collector_without_a_name(sampled: Bench) -> None:
 def test_twenty_runs_share_one_sample(sampled: Bench) -> None:
     """Each run creates its own ACL, and one of them creates the sample."""
     sample = {"metadata": 7, "collectors": ["audit"]}
+    acl = {"remotes": sampled.db.remotes, **ACL, "additional": True}
     tasks = [
         [
             (
                 MODULE,
-                {"remotes": sampled.db.remotes, **ACL, "priority": number, "sample_new": sample, "sample_est": sample},
+                {**acl, "priority": number, "sample_new": sample, "sample_est": sample},
             )
         ]
         for number in range(1, 21)

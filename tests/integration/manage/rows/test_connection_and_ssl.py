@@ -30,7 +30,7 @@ SET_SSL = "set-ssl /etc/ovn/key.pem /etc/ovn/cert.pem /etc/ovn/ca.pem"
 def _connections(bench: Bench, where: dict[str, Any]) -> None:
     home = GLOBAL[bench.db.database]
     first = {**where, "target": "pssl:6641:[::]"}
-    second = {**where, "target": "ptcp:6641:127.0.0.1"}
+    second = {**where, "target": "ptcp:6641:127.0.0.1", "additional": True}
     row = "{Connection target=pssl:6641:[::]}"
     bench.run(
         "connection",

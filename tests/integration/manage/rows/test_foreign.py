@@ -134,15 +134,14 @@ def test_keys_of_other_management_systems(bench: Bench, key: str) -> None:
 
 def test_values_of_daemons_are_not_a_difference(bench: Bench) -> None:
     """ovn-northd fills in some columns and keys. A task that does not set them changes nothing."""
-    bench.both("ls-add web", "lsp-add web web-1")
+    bench.both("ls-add web", "lsp-add web web-1", "lsp-set-addresses web-1 dynamic")
     bench.both("set Logical_Switch_Port web-1 up=true tag=7 'dynamic_addresses=\"02:00:00:00:00:01 10.1.0.2\"'")
     bench.both(
         "set NB_Global . options:max_tunid=9 options:northd_internal_version=1 options:mac_prefix=0a:0b:0c "
         "options:svc_monitor_mac=02:00:00:00:00:09"
     )
-    bench.run(
-        "logical_switch_port", [Step({"name": "web-1", "addresses": ["dynamic"]}, "lsp-set-addresses web-1 dynamic")]
-    )
+    port = {"name": "web-1", "addresses": ["dynamic"], "enabled": False}
+    bench.run("logical_switch_port", [Step(port, "lsp-set-enabled web-1 disabled")])
     bench.run("nb_global", [Step({"options": {}}, changed=False)])
     port = bench.db.row("Logical_Switch_Port")
     assert (port["up"], port["tag"], port["dynamic_addresses"]) == (True, 7, "02:00:00:00:00:01 10.1.0.2")

@@ -62,7 +62,7 @@ def test_default_routes(bench: Bench) -> None:
 
 
 def test_one_of_several_next_hops(bench: Bench) -> None:
-    route = {"router": "edge", "ip_prefix": "10.9.0.0/16"}
+    route = {"router": "edge", "ip_prefix": "10.9.0.0/16", "ecmp": True}
     bench.run(
         MODULE,
         [

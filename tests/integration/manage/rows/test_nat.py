@@ -91,7 +91,7 @@ def test_rules_with_one_difference(bench: Bench) -> None:
         MODULE,
         [
             Step(one, "--portrange lr-nat-add edge snat 192.0.2.10 10.1.0.0/24 1024-2047"),
-            Step(two, row={"external_port_range": "2048-4095"}),
+            Step({**two, "additional": True}, row={"external_port_range": "2048-4095"}),
             Step({**one, "external_port_range": "01024-02047"}, changed=False),
             Step({**one, "external_ids": {"a": "b"}}),
             Step({**two, "state": "absent"}, "set NAT {NAT} external_ids:a=b"),
@@ -159,7 +159,8 @@ def test_match_and_priority(bench: Bench) -> None:
         # an empty string works in every release
         bench.run(MODULE, [Step(FLOATING, "lr-nat-add edge dnat_and_snat 192.0.2.11 10.1.0.11")])
     else:
-        bench.run(MODULE, [Step(args), Step({**args, "priority": 20}, row={"priority": 20}), Step(FLOATING)])
+        bench.run(MODULE, [Step(args), Step({**args, "priority": 20}, row={"priority": 20})])
+        bench.run(MODULE, [Step({**FLOATING, "additional": True})])
         assert len(bench.db.rows("NAT")) == 2
 
 

@@ -109,12 +109,12 @@ GROUPS = Family(
         ),
         Case(
             "add Address_Set friends addresses 192.0.2.3",
-            (call("address_set", name="friends", addresses=["192.0.2.1", "192.0.2.3"]),),
+            (call("address_set", name="friends", addresses=["192.0.2.3"], list_action="add"),),
             given=("create Address_Set name=friends addresses=192.0.2.1",),
         ),
         Case(
             "remove Address_Set friends addresses 192.0.2.1",
-            (call("address_set", name="friends", addresses=[]),),
+            (call("address_set", name="friends", addresses=["192.0.2.1"], list_action="remove"),),
             given=("create Address_Set name=friends addresses=192.0.2.1",),
         ),
         Case(

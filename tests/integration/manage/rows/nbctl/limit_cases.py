@@ -107,8 +107,8 @@ def _mirror(**args: object) -> tuple[Call, ...]:
     return (call("mirror", name="copy", **args),)
 
 
-def _mirrored(*names: str) -> tuple[Call, ...]:
-    return (call("logical_switch_port", name="web-1", mirror_rules=list(names)),)
+def _mirrored(action: str) -> tuple[Call, ...]:
+    return (call("logical_switch_port", name="web-1", mirror_rules=["copy"], list_action=action),)
 
 
 _COPY = "mirror-add copy gre 7 to-lport 192.0.2.77"
@@ -131,20 +131,20 @@ MIRRORS = Family(
         ),
         Case("mirror-del copy", _mirror(state="absent"), given=(*_WEB, _COPY, _OTHER, "lsp-attach-mirror web-1 copy")),
         Case("mirror-del", _mirror(state="absent"), given=(_COPY,)),
-        Case("lsp-attach-mirror web-1 copy", _mirrored("copy"), given=(*_WEB, _COPY)),
+        Case("lsp-attach-mirror web-1 copy", _mirrored("add"), given=(*_WEB, _COPY)),
         Case(
             "lsp-attach-mirror web-1 copy",
-            _mirrored("copy", "other"),
+            _mirrored("add"),
             given=(*_WEB, _COPY, _OTHER, "lsp-attach-mirror web-1 other"),
         ),
         Case(
             "--may-exist lsp-attach-mirror web-1 copy",
-            _mirrored("copy"),
+            _mirrored("add"),
             given=(*_WEB, _COPY, "lsp-attach-mirror web-1 copy"),
         ),
         Case(
             "lsp-detach-mirror web-1 copy",
-            _mirrored("other"),
+            _mirrored("remove"),
             given=(*_WEB, _COPY, _OTHER, "lsp-attach-mirror web-1 copy", "lsp-attach-mirror web-1 other"),
         ),
         Case(

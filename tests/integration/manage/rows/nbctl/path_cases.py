@@ -147,8 +147,8 @@ BFD = Family(
 )
 
 
-def _gateways(*chassis: dict[str, object]) -> tuple[Call, ...]:
-    return (call("ha_chassis_group", name="gateways", ha_chassis=list(chassis)),)
+def _gateways(action: str, **chassis: object) -> tuple[Call, ...]:
+    return (call("ha_chassis_group", name="gateways", ha_chassis=[chassis], list_action=action),)
 
 
 _GROUP = (
@@ -156,7 +156,6 @@ _GROUP = (
     "ha-chassis-group-add-chassis gateways gw1 20",
     "ha-chassis-group-add-chassis gateways gw2 10",
 )
-_GW1, _GW2 = {"chassis_name": "gw1", "priority": 20}, {"chassis_name": "gw2", "priority": 10}
 
 HA = Family(
     "HA chassis groups",
@@ -164,15 +163,15 @@ HA = Family(
         Case("ha-chassis-group-add gateways", (call("ha_chassis_group", name="gateways"),)),
         Case(
             "ha-chassis-group-add-chassis gateways gw3 30",
-            _gateways(_GW1, _GW2, {"chassis_name": "gw3", "priority": 30}),
+            _gateways("add", chassis_name="gw3", priority=30),
             given=_GROUP,
         ),
         Case(
             "ha-chassis-group-set-chassis-prio gateways gw1 5",
-            _gateways({"chassis_name": "gw1", "priority": 5}, _GW2),
+            _gateways("add", chassis_name="gw1", priority=5),
             given=_GROUP,
         ),
-        Case("ha-chassis-group-remove-chassis gateways gw1", _gateways(_GW2), given=_GROUP),
+        Case("ha-chassis-group-remove-chassis gateways gw1", _gateways("remove", chassis_name="gw1"), given=_GROUP),
         Case(
             "ha-chassis-group-del gateways", (call("ha_chassis_group", name="gateways", state="absent"),), given=_GROUP
         ),

@@ -417,8 +417,8 @@ ACCEPTED = (
             given=(*_EDGE, "lr-route-add edge 10.9.0.0/16 192.0.2.254"),
         ),
         (
-            "A second next hop for a prefix creates an ECMP route, as with `--ecmp`. To change the next hop, "
-            "also remove the old route."
+            "A second next hop for a prefix creates an ECMP route. Without `ecmp: true`, the module "
+            "[warns](modules-and-roles.md#edit-a-rule-or-a-route)."
         ),
     ),
     (

@@ -84,25 +84,29 @@ ROUTER_PORTS = Family(
             _port(options={"redirect-type": "bridged"}),
             given=(*_PORT, "lrp-set-options edge-out gateway_mtu=1400"),
         ),
-        Case("lrp-set-gateway-chassis edge-out gw1", _port(gateway_chassis=[{"chassis_name": "gw1"}]), given=_PORT),
+        Case(
+            "lrp-set-gateway-chassis edge-out gw1",
+            _port(gateway_chassis=[{"chassis_name": "gw1"}], list_action="add"),
+            given=_PORT,
+        ),
         Case(
             "lrp-set-gateway-chassis edge-out gw1 20",
-            _port(gateway_chassis=[{"chassis_name": "gw1", "priority": 20}]),
+            _port(gateway_chassis=[{"chassis_name": "gw1", "priority": 20}], list_action="add"),
             given=_PORT,
         ),
         Case(
             "lrp-set-gateway-chassis edge-out gw2 10",
-            _port(gateway_chassis=[{"chassis_name": "gw1"}, {"chassis_name": "gw2", "priority": 10}]),
+            _port(gateway_chassis=[{"chassis_name": "gw2", "priority": 10}], list_action="add"),
             given=(*_PORT, "lrp-set-gateway-chassis edge-out gw1 20"),
         ),
         Case(
             "--may-exist lrp-set-gateway-chassis edge-out gw1 5",
-            _port(gateway_chassis=[{"chassis_name": "gw1", "priority": 5}]),
+            _port(gateway_chassis=[{"chassis_name": "gw1", "priority": 5}], list_action="add"),
             given=(*_PORT, "lrp-set-gateway-chassis edge-out gw1 20"),
         ),
         Case(
             "lrp-del-gateway-chassis edge-out gw1",
-            _port(gateway_chassis=[{"chassis_name": "gw2"}]),
+            _port(gateway_chassis=[{"chassis_name": "gw1"}], list_action="remove"),
             given=(*_PORT, "lrp-set-gateway-chassis edge-out gw1 20", "lrp-set-gateway-chassis edge-out gw2 10"),
         ),
     ),
@@ -131,7 +135,7 @@ ROUTES = Family(
         Case(f"--route-table=rtb {_ROUTE}", _route(route_table="rtb"), given=(*_PORT, _ROUTE)),
         Case(
             "--ecmp lr-route-add edge 10.9.0.0/16 192.0.2.253",
-            _route(nexthop="192.0.2.253"),
+            _route(nexthop="192.0.2.253", ecmp=True),
             given=(*_PORT, _ROUTE),
         ),
         Case(
@@ -142,7 +146,7 @@ ROUTES = Family(
         Case(f"--may-exist {_ROUTE}", _route(), given=(*_PORT, _ROUTE)),
         Case(
             "--may-exist lr-route-add edge 10.9.0.0/16 192.0.2.253",
-            (*_route(nexthop="192.0.2.253"), *_route(state="absent")),
+            (*_route(state="absent"), *_route(nexthop="192.0.2.253")),
             given=(*_PORT, _ROUTE),
             note="`--may-exist` changes the next hop. A task adds an ECMP route instead, so remove the old route too.",
         ),

@@ -54,25 +54,34 @@ BALANCERS = Family(
             note="When the command removes the last VIP, it also removes the load balancer.",
         ),
         Case("--if-exists lb-del www", _www(state="absent")),
-        Case("ls-lb-add web www", _www(switches=["web"]), given=(*_NETWORK, _WWW)),
-        Case("ls-lb-add web www", _www(switches=["app", "web"]), given=(*_NETWORK, _WWW, "ls-lb-add app www")),
-        Case("--may-exist ls-lb-add web www", _www(switches=["web"]), given=(*_NETWORK, _WWW, "ls-lb-add web www")),
+        Case(
+            "ls-lb-add web www", _www(switches=["web"], list_action="add"), given=(*_NETWORK, _WWW, "ls-lb-add app www")
+        ),
+        Case(
+            "--may-exist ls-lb-add web www",
+            _www(switches=["web"], list_action="add"),
+            given=(*_NETWORK, _WWW, "ls-lb-add web www"),
+        ),
         Case(
             "ls-lb-del web www",
-            _www(switches=["app"]),
+            _www(switches=["web"], list_action="remove"),
             given=(*_NETWORK, _WWW, "ls-lb-add app www", "ls-lb-add web www"),
         ),
         Case("ls-lb-del web", _www(switches=[]), given=(*_NETWORK, _WWW, "ls-lb-add web www")),
-        Case("--if-exists ls-lb-del web www", _www(switches=[]), given=(*_NETWORK, _WWW)),
-        Case("lr-lb-add edge www", _www(routers=["edge"]), given=(*_NETWORK, _WWW)),
-        Case("--may-exist lr-lb-add edge www", _www(routers=["edge"]), given=(*_NETWORK, _WWW, "lr-lb-add edge www")),
+        Case("--if-exists ls-lb-del web www", _www(switches=["web"], list_action="remove"), given=(*_NETWORK, _WWW)),
+        Case("lr-lb-add edge www", _www(routers=["edge"], list_action="add"), given=(*_NETWORK, _WWW)),
+        Case(
+            "--may-exist lr-lb-add edge www",
+            _www(routers=["edge"], list_action="add"),
+            given=(*_NETWORK, _WWW, "lr-lb-add edge www"),
+        ),
         Case(
             "lr-lb-del edge www",
-            _www(routers=["core"]),
+            _www(routers=["edge"], list_action="remove"),
             given=(*_NETWORK, _WWW, "lr-lb-add edge www", "lr-lb-add core www"),
         ),
         Case("lr-lb-del edge", _www(routers=[]), given=(*_NETWORK, _WWW, "lr-lb-add edge www")),
-        Case("--if-exists lr-lb-del edge www", _www(routers=[]), given=(*_NETWORK, _WWW)),
+        Case("--if-exists lr-lb-del edge www", _www(routers=["edge"], list_action="remove"), given=(*_NETWORK, _WWW)),
         Case(
             "set Load_Balancer www 'ip_port_mappings:10.1.0.11=\"web-1:10.1.0.2\"' -- --id=@check create "
             f"Load_Balancer_Health_Check vip='\"{_VIP}\"' options:interval=5 -- add Load_Balancer www health_check "
@@ -170,7 +179,7 @@ BALANCER_GROUPS = Family(
         ),
         Case(
             "add Logical_Switch web load_balancer_group {Load_Balancer_Group}",
-            (call("logical_switch", name="web", load_balancer_group=["all"]),),
+            (call("logical_switch", name="web", load_balancer_group=["all"], list_action="add"),),
             given=("ls-add web", "create Load_Balancer_Group name=all"),
         ),
         Case(
