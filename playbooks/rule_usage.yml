@@ -48,14 +48,15 @@
         - name: Read the rules
           northbound.ovn.nb_info:
             tables:
-              Logical_Switch: {columns: [name, acls, load_balancer]}
+              Logical_Switch: {columns: [name, acls, load_balancer, load_balancer_group]}
               Port_Group: {columns: [name, acls]}
-              Logical_Router: {columns: [name, nat, static_routes, policies, load_balancer]}
+              Logical_Router: {columns: [name, nat, static_routes, policies, load_balancer, load_balancer_group]}
               ACL: {columns: [name, direction, priority, match, action]}
               NAT: {columns: [type, external_ip, logical_ip]}
               Logical_Router_Static_Route: {columns: [ip_prefix, nexthop]}
               Logical_Router_Policy: {columns: [priority, match, action]}
               Load_Balancer: {columns: [name]}
+              Load_Balancer_Group: {columns: [load_balancer]}
           register: __ovn_network
           timeout: 90
 

@@ -11,19 +11,17 @@ from ipaddress import ip_interface
 from typing import Optional
 
 from .._base.ovsdb.view import Row
+from .relations import GATEWAY_COLUMNS, is_gateway_port
 
 ROUTER_COLUMNS = {
     "Logical_Router": ("ports", "options", "enabled"),
-    "Logical_Router_Port": ("name", "networks", "gateway_chassis", "ha_chassis_group"),
+    "Logical_Router_Port": ("name", "networks", *GATEWAY_COLUMNS),
 }
 
 
 def gateway_ports(router: Row, removed: Container[str] = ()) -> list[Row]:
     """Return the distributed gateway ports of a router. One that is bound to a chassis as a whole has none."""
-    if router.options.get("chassis"):
-        return []
-    ports = [port for port in router.ports if port.uuid not in removed]
-    return [port for port in ports if port["gateway_chassis"] or port["ha_chassis_group"]]
+    return [port for port in router.ports if port.uuid not in removed and is_gateway_port(port, router)]
 
 
 def port_with_network_of(ports: list[Row], address: str) -> Optional[Row]:

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple, Optional
 
 from .._base.address_ranges import EVERYTHING, AddressRanges
 from .._base.addresses import SubnetRange, number_of, subnet_of, version_of
+from .relations import is_gateway_port
 from .values import listed
 
 Row = dict[str, Any]
@@ -81,4 +82,4 @@ def behind(routes: Sequence[Route], outside: Container[str]) -> list[str]:
 
 def gateway_ports(ports: Iterable[Row]) -> set[str]:
     """Return the names of the distributed gateway ports."""
-    return {str(port.get("name")) for port in ports if port.get("gateway_chassis") or port.get("ha_chassis_group")}
+    return {str(port.get("name")) for port in ports if is_gateway_port(port)}

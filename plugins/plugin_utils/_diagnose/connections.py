@@ -15,6 +15,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses imp
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.conntrack import NUMBERS
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.walk import walk
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.relations import address_entries
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.picture.traffic import page
 
 Rows = Sequence[Mapping[str, Any]]
@@ -104,7 +105,7 @@ class _Network:
 
 def _addresses(row: Mapping[str, Any]) -> Iterator[str]:
     """Return the IP addresses of a port, with those that port security lets it use."""
-    yield from ips_of([*row["addresses"], row["dynamic_addresses"]])
+    yield from ips_of(address_entries(row))
     for entry in row["port_security"]:
         for ip in parse_entry(entry).ips:
             if not ip.is_subnet:

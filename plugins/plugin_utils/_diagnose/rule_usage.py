@@ -12,6 +12,7 @@ from datetime import datetime, timezone
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.relations import load_balancers_of
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.named import label_of
 
 Row = dict[str, Any]
@@ -21,9 +22,9 @@ _SHOWN = 20  # rules in the output; the file has all
 _SENDERS = 3
 _DROPS = ("drop", "reject")
 _PARENTS = {
-    "Logical_Switch": ("acls", "load_balancer"),
+    "Logical_Switch": ("acls",),
     "Port_Group": ("acls",),
-    "Logical_Router": ("nat", "static_routes", "policies", "load_balancer"),
+    "Logical_Router": ("nat", "static_routes", "policies"),
 }
 _RULES = ("ACL", "NAT", "Logical_Router_Static_Route", "Logical_Router_Policy", "Load_Balancer")
 
@@ -75,11 +76,13 @@ def _by_prefix(rules: Mapping[str, Row]) -> dict[str, Row]:
 
 def _named(tables: Mapping[str, Sequence[Row]], earlier: Mapping[str, Row]) -> Iterator[tuple[str, Row]]:
     """Return the existing rules with their names, and their counts so far."""
+    groups = {group["_uuid"]: group for group in tables.get("Load_Balancer_Group", ())}
     parent_of = {}
     for table, columns in _PARENTS.items():
         for row in tables[table]:
             for column in columns:
                 parent_of.update(dict.fromkeys(row[column], row["name"]))
+            parent_of.update(dict.fromkeys(load_balancers_of(row, groups), row["name"]))
     for table in _RULES:
         for row in tables[table]:
             uuid = row["_uuid"]

@@ -9,6 +9,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import ips_of, macs_of
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client, Select
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.relations import ADDRESS_COLUMNS, address_entries
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.read import native_rows
 
 SWITCHES = Select("Logical_Switch", (), ("name", "ports", "external_ids"))
@@ -16,7 +17,7 @@ GROUPS = Select("Port_Group", (), ("name", "ports"))
 PORTS = Select(
     "Logical_Switch_Port",
     (("type", "==", ""),),
-    ("_uuid", "name", "addresses", "dynamic_addresses", "up", "enabled", "options", "external_ids"),
+    ("_uuid", "name", *ADDRESS_COLUMNS, "up", "enabled", "options", "external_ids"),
 )
 
 
@@ -35,7 +36,7 @@ def workloads(client: Client) -> list[dict[str, Any]]:
 
 
 def _workload(port: dict[str, Any], switch: dict[str, Any], groups: list[str]) -> dict[str, Any]:
-    entries = [*port["addresses"], port["dynamic_addresses"] or ""]  # the last repeats the fixed part of `addresses`
+    entries = address_entries(port)
     return {
         "name": port["name"],
         "switch": switch.get("name"),

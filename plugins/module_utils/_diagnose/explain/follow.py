@@ -93,7 +93,7 @@ def _read_path(
     names = [sender, *gateways, *receivers]
     if sender_row["virtual_parent"]:
         names.append(sender_row["virtual_parent"])
-    ports = _read_ports(southbound, names)
+    ports = _read_ports(network, names)
     disabled = _disabled_ports(network)
 
     entrance = None
@@ -169,12 +169,12 @@ def _port_at_entrance(network: Network, sender: Row, trace: PacketTrace, receive
     return receivers[0] if receivers else None
 
 
-def _read_ports(southbound: Client, names: list[str]) -> dict[str, PathPort]:
+def _read_ports(network: Network, names: list[str]) -> dict[str, PathPort]:
     """Return some ports in the order of their names."""
     names = list(dict.fromkeys(names))
-    bindings, missing = find_ports(southbound, names)
+    bindings, missing = find_ports(network.southbound, names)
     results = {port["logical_port"]: port for port in port_results(bindings, missing, {})}
-    return {name: PathPort.from_result(results[name]) for name in names}
+    return {name: PathPort.from_result(results[name], network.entries(results[name])) for name in names}
 
 
 def _disabled_ports(network: Network) -> frozenset[str]:

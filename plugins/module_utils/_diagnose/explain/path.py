@@ -24,7 +24,7 @@ class PathPort:
 
     :param is_bindable: whether a chassis must claim it.
     :param reasons: why it is not bound or not up, for people.
-    :param addresses: the entries of its column `mac`.
+    :param addresses: the entries of its `mac` column, with the assigned addresses in place of `dynamic`.
     :param ha_chassis: the chassis that can have a gateway; `missing_ha_chassis` are named, but not in the Southbound.
     :param result: the port as the module port_binding_info returns it.
     """
@@ -46,7 +46,7 @@ class PathPort:
     result: Row
 
     @classmethod
-    def from_result(cls, result: Row) -> PathPort:
+    def from_result(cls, result: Row, addresses: list[str]) -> PathPort:
         """Return the port for an item of port_binding_info."""
         return cls(
             name=result["logical_port"],
@@ -55,7 +55,7 @@ class PathPort:
             up=result["up"],
             is_bindable=result["bindable"],
             reasons=result["reasons"],
-            addresses=result["mac"],
+            addresses=addresses,
             parent_port=result["parent_port"],
             virtual_parent=result["virtual_parent"],
             requested_chassis=result["requested_chassis"],

@@ -11,16 +11,16 @@ from ..._base.addresses import ips_of, split_endpoint
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.fault import Code, Fault
 from ..._ovn.graph.ports import Network, Row
-from ..._ovn.graph.routers import balancers_of
-from ..._ovn.southbound.read import native_rows, rows_of
+from ..._ovn.relations import BALANCER_COLUMNS, load_balancers_of
+from ..._ovn.southbound.read import by_uuid, native_rows, rows_of
 from .cluster_names import MARK
 from .owners import AddressOwners
 from .trace import BackendChoice, PacketTrace, SentPacket
 
 _BALANCERS = Select("Load_Balancer", (), ("_uuid", "name", "vips", "protocol", "health_check", "external_ids"))
 _GROUPS = Select("Load_Balancer_Group", (), ("load_balancer",))
-_SWITCHES = Select("Logical_Switch", (), ("load_balancer", "load_balancer_group"))
-_ROUTERS = Select("Logical_Router", (), ("load_balancer", "load_balancer_group"))
+_SWITCHES = Select("Logical_Switch", (), BALANCER_COLUMNS)
+_ROUTERS = Select("Logical_Router", (), BALANCER_COLUMNS)
 _ENDPOINTS = (
     "Check the selector and targetPort of the Service, whether its pods are ready, and the Events of its EndpointSlices"
 )
@@ -155,11 +155,11 @@ def _attached(network: Network, northbound: Client, owners: AddressOwners) -> se
     group_uuids: set[str] = set()
     for row in rows:
         group_uuids.update(row["load_balancer_group"])
-    groups = {group["_uuid"]: group["load_balancer"] for group in rows_of(northbound, _GROUPS, group_uuids)}
+    groups = by_uuid(rows_of(northbound, _GROUPS, group_uuids))
 
     attached: set[str] = set()
     for row in rows:
-        attached.update(balancers_of(row, groups))
+        attached.update(load_balancers_of(row, groups))
     return attached
 
 

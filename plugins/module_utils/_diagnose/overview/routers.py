@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, Optional
 
-from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, is_default, option
+from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, is_default
 from ..._manage.address_conflicts.rows import POLICY
+from ..._ovn.relations import bound_chassis, gateway_chassis_of
 from .read import BindingStates, NorthboundRows
 from .scope import OverviewScope, natural, owner_of
 
@@ -70,11 +71,11 @@ def _default_hops(router: RouterAddresses, link: RouterPort) -> list[str]:
 def gateway_results(scope: OverviewScope, bindings: BindingStates) -> Iterator[dict[str, Any]]:
     """Return the router ports that work on one chassis, and the routers that do so as a whole."""
     for router in scope.routers:
-        if option(router.row, "chassis"):
+        if bound_chassis(router.row):
             yield _gateway_router(scope, bindings, router)
             continue
         for link in _links(router):
-            if link.row["gateway_chassis"] or link.row["ha_chassis_group"]:
+            if link.is_gateway:
                 yield _gateway_port(scope, bindings, router, link)
 
 
@@ -90,7 +91,7 @@ def _gateway_router(scope: OverviewScope, bindings: BindingStates, router: Route
         "router": scope.names[router.uuid],
         "port": None,
         "addresses": addresses,
-        "chassis": [bindings.title(option(router.row, "chassis"))],
+        "chassis": [bindings.title(bound_chassis(router.row))],
         "active": active,
         "state": _state(bindings, active, enabled=router.row["enabled"] is not False),
     }
@@ -119,10 +120,8 @@ def _state(bindings: BindingStates, active_chassis: Optional[str], enabled: bool
 
 
 def _candidates(site: NorthboundRows, link: RouterPort) -> list[str]:
-    """Return the chassis of a gateway, the preferred one first. A group overrides `gateway_chassis`."""
-    group = site.tables["HA_Chassis_Group"].get(link.row["ha_chassis_group"])
-    if group:
-        rows = [site.tables["HA_Chassis"][uuid] for uuid in group["ha_chassis"]]
-    else:
-        rows = [site.tables["Gateway_Chassis"][uuid] for uuid in link.row["gateway_chassis"]]
-    return [row["chassis_name"] for row in sorted(rows, key=lambda row: (-row["priority"], row["chassis_name"]))]
+    """Return the chassis of a gateway port, the preferred one first."""
+    group = site.tables["HA_Chassis_Group"].get(link.row["ha_chassis_group"], {})
+    own = [site.tables["Gateway_Chassis"][uuid] for uuid in link.row["gateway_chassis"]]
+    of_group = [site.tables["HA_Chassis"][uuid] for uuid in group.get("ha_chassis", ())]
+    return gateway_chassis_of(link.row, own, of_group)

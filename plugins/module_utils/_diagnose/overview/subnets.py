@@ -13,6 +13,7 @@ from ..._manage.address_conflicts.model import Switch, balancers_of, numbers, op
 from ..._manage.address_conflicts.rows import BALANCER, DHCP, DHCP_COLUMNS, FORWARDING, Row
 from ..._ovn.network.names import RowNames
 from ..._ovn.network.row_marks import balancer_marks, subnet_marks, uplink_marks, workload_marks
+from ..._ovn.relations import has_unknown_addresses
 from ..._ovn.tables.named import NAME_KEY
 from .read import NorthboundRows
 from .scope import OverviewScope, owner_of
@@ -61,7 +62,7 @@ def _used_in_physical_networks(scope: OverviewScope, balancers: _Balancers) -> d
 def _has_other_hosts(switch: Switch) -> bool:
     if switch.has_unknown_hosts:
         return True
-    return any(port["type"] == "" and "unknown" in port["addresses"] for port in switch.ports.values())
+    return any(port["type"] == "" and has_unknown_addresses(port) for port in switch.ports.values())
 
 
 def _has_dhcp(switch: Switch, dhcp_rows: set[Optional[str]]) -> Optional[bool]:

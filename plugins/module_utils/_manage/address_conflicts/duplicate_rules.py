@@ -10,10 +10,10 @@ from typing import Union
 
 from ..._base.addresses import is_link_local, parse_numbers, text_of
 from ..._base.errors import few
+from ..._ovn.relations import has_dynamic_addresses, has_unknown_addresses
 from .model import (
     AddressConflict,
     Switch,
-    is_dynamic,
     option,
 )
 from .rows import Row
@@ -73,7 +73,9 @@ def _is_shared_mac(switch: Switch, uuid: str, address: _Address) -> bool:
     It then has it with a MAC address of VRRP, or as a further MAC address without an IP address, as Neutron writes it.
     """
     entries = [parse_numbers(entry) for entry in switch.entries(uuid)]
-    is_further_mac = any(ips and mac != address for mac, ips in entries) and not is_dynamic(switch.ports[uuid])
+    is_further_mac = any(ips and mac != address for mac, ips in entries) and not has_dynamic_addresses(
+        switch.ports[uuid]
+    )
     for mac, ips in entries:
         if address == mac or address in ips:
             is_vrrp = mac and mac.startswith(_VRRP)
@@ -88,6 +90,6 @@ def _group(port: Row, address: _Address) -> tuple[str, str]:
         return "type", "localport"
     if isinstance(address, str):  # nested containers can have the MAC address of their parent
         return "name", port.get("parent_name") or port.get("name", "")
-    if "unknown" in (port.get("addresses") or ()):  # OVN leaves ARP to such workloads
+    if has_unknown_addresses(port):  # OVN leaves ARP to such workloads
         return "addresses", "unknown"
     return "name", port.get("name", "")

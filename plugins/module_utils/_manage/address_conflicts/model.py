@@ -11,6 +11,13 @@ from functools import cached_property
 from typing import NamedTuple, Optional
 
 from ..._base.addresses import SubnetRange, host, is_link_local, number_of, parse_numbers, subnet_of
+from ..._ovn.relations import (
+    address_entries,
+    has_dynamic_addresses,
+    has_unknown_addresses,
+    is_gateway_port,
+    load_balancers_of,
+)
 from ..._ovn.tables.named import NAME_KEY
 from .rows import (
     BALANCER,
@@ -62,7 +69,7 @@ class RouterPort:
         self.ips = numbers(row.get("networks") or ())
         self.subnets = [subnet for subnet in subnets(row.get("networks") or ()) if not is_link_local(subnet.first)]
         self.enabled = row.get("enabled") is not False
-        self.is_gateway = bool(row.get("gateway_chassis") or row.get("ha_chassis_group"))
+        self.is_gateway = is_gateway_port(row)
 
     def reaches(self, address: int) -> bool:
         """Whether an address is in one of its subnets."""
@@ -120,14 +127,8 @@ class Switch:
 
     def entries(self, uuid: str) -> list[str]:
         """Return the addresses of a port, with those that ovn-northd has assigned and those of its router port."""
-        port = self.ports[uuid]
-        entries: list[str] = port.get("addresses") or []
-        if uuid in self.links:
-            link = self.links[uuid].row
-            return [*entries, " ".join([link.get("mac", ""), *(link.get("networks") or ())])]
-        if port.get("dynamic_addresses") and is_dynamic(port):
-            return [*entries, port["dynamic_addresses"]]
-        return entries
+        link = self.links.get(uuid)
+        return address_entries(self.ports[uuid], link.row if link else None)
 
     def is_enabled(self, uuid: str) -> bool:
         """Whether a port and its router port are enabled."""
@@ -201,9 +202,9 @@ def _physical_networks(ports: Table) -> set[tuple[str, int]]:
 
 def _may_use_any_address(port: Row, entries: list[str], security: list[str]) -> bool:
     """Whether the IP addresses of a port are not known."""
-    if "unknown" in entries:
+    if has_unknown_addresses(port):
         return True
-    if is_dynamic(port) and not port.get("dynamic_addresses"):
+    if has_dynamic_addresses(port) and not port.get("dynamic_addresses"):
         return True
     return not port.get("type") and not numbers([*entries, *security])
 
@@ -368,11 +369,6 @@ def option(row: Row, key: str) -> str:
     return str((row.get("options") or {}).get(key, ""))
 
 
-def is_dynamic(port: Row) -> bool:
-    """Whether ovn-northd chooses an address of a switch port."""
-    return any("dynamic" in entry for entry in port.get("addresses") or ())
-
-
 def is_default(route: Row) -> bool:
     """Whether a static route is a default route."""
     return str(route.get("ip_prefix", "")).endswith("/0")
@@ -428,11 +424,15 @@ def dhcp_label(row: Row) -> str:
 
 
 def balancers_of(rows: AddressRows, holder: Row) -> list[str]:
-    """Return the uuids of the load balancers of a switch or router, including those of groups."""
-    uuids = list(holder.get("load_balancer") or ())
-    for group in rows.get(GROUP, holder.get("load_balancer_group") or ()).values():
-        uuids += group.get("load_balancer") or ()
-    return uuids
+    """Read the load balancer groups of a switch or router, and return the uuids of all its load balancers."""
+    return load_balancers_of(holder, rows.get(GROUP, holder.get("load_balancer_group") or ()))
+
+
+def holders_of(rows: AddressRows, table: str, balancers: Collection[str]) -> Table:
+    """Return the switches or routers that have one of some load balancers, directly or through a group."""
+    directly = rows.find(table, "load_balancer", balancers)
+    groups = rows.find(GROUP, "load_balancer", balancers)
+    return {**directly, **rows.find(table, "load_balancer_group", groups)}
 
 
 def vips(balancers: Table) -> Iterator[Use]:

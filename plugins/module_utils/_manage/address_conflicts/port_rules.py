@@ -12,12 +12,12 @@ from typing import Optional
 
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, parse_numbers, subnet_of, text_of
 from ..._base.errors import few
+from ..._ovn.relations import has_dynamic_addresses, has_unknown_addresses
 from .model import (
     AddressConflict,
     AddressModel,
     Switch,
     dhcp_label,
-    is_dynamic,
     numbers,
     option,
     permitted,
@@ -119,10 +119,9 @@ def _outside(site: AddressModel, switch: Switch, uuid: str, address: int) -> Ite
 
 
 def _is_fixed_address_of_workload(port: Row, address: int) -> bool:
-    entries = port.get("addresses") or []
-    if port.get("type", "") not in _WORKLOADS or "unknown" in entries:
+    if port.get("type", "") not in _WORKLOADS or has_unknown_addresses(port):
         return False
-    return not is_link_local(address) and address in numbers(entries)
+    return not is_link_local(address) and address in numbers(port.get("addresses") or ())
 
 
 def _further_subnets(site: AddressModel, switch: Switch, port: Row) -> list[SubnetRange]:
@@ -163,7 +162,7 @@ def _unrouted_pool(switch: Switch) -> Iterator[AddressConflict]:
         same_family = _of_family(switch.subnets, pool.first)
         if not same_family or any(map(pool.overlaps, same_family)):
             continue
-        if any(map(is_dynamic, switch.ports.values())):
+        if any(map(has_dynamic_addresses, switch.ports.values())):
             text = (
                 f'switch "{switch.name}": dynamic addresses come from {pool.text} (other_config), '
                 f"but its router ports are in {_texts(same_family)}, "
@@ -271,7 +270,7 @@ def _fixed_outside(cidr: SubnetRange, addresses: list[int]) -> str:
 
 def _dynamic_outside(switch: Switch, port: str, cidr: SubnetRange) -> str:
     """Return the words for the address that ovn-northd will assign to a port, if it cannot be in a subnet."""
-    if not is_dynamic(switch.ports[port]):
+    if not has_dynamic_addresses(switch.ports[port]):
         return ""
     pools = _of_family(_pools(switch), cidr.first)
     if not pools or any(map(cidr.overlaps, pools)):

@@ -17,6 +17,7 @@ from ..._base.ovsdb.client import MANY, Client
 from ..._base.ovsdb.query import Query, all_rows, having, including
 from ..._base.ovsdb.schema import is_uuid
 from ..._base.ovsdb.view import View
+from ..._ovn.relations import ADDRESS_COLUMNS, BALANCER_COLUMNS, GATEWAY_COLUMNS
 
 Row = Values
 Table = dict[str, Row]  # by uuid
@@ -35,12 +36,11 @@ FORWARDING = "Forwarding_Group"
 DHCP_COLUMNS = ("dhcpv4_options", "dhcpv6_options")
 _NESTING = ("parent_name", "tag", "tag_request")
 COLUMNS = {
-    SWITCH: ("name", "ports", "other_config", "load_balancer", "load_balancer_group", "forwarding_groups"),
+    SWITCH: ("name", "ports", "other_config", *BALANCER_COLUMNS, "forwarding_groups"),
     PORT: (
         "name",
         "type",
-        "addresses",
-        "dynamic_addresses",
+        *ADDRESS_COLUMNS,
         "port_security",
         "options",
         "enabled",
@@ -56,10 +56,9 @@ COLUMNS = {
         "nat",
         "static_routes",
         "policies",
-        "load_balancer",
-        "load_balancer_group",
+        *BALANCER_COLUMNS,
     ),
-    ROUTER_PORT: ("name", "mac", "networks", "enabled", "options", "peer", "gateway_chassis", "ha_chassis_group"),
+    ROUTER_PORT: ("name", "mac", "networks", "enabled", "options", "peer", *GATEWAY_COLUMNS),
     NAT: (
         "type",
         "external_ip",
@@ -80,7 +79,7 @@ COLUMNS = {
 }
 PEER = "options:router-port"  # the key by which a switch port is found from its router port
 # several rows can have the same value
-_SHARED = ("load_balancer", "load_balancer_group", *DHCP_COLUMNS, "external_ip", "type")
+_SHARED = (*BALANCER_COLUMNS, *DHCP_COLUMNS, "external_ip", "type")
 _SEARCHES = 4 * MANY  # in a table other than that of switch ports, above which it is read completely
 
 

@@ -9,7 +9,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 
 from ..._base.addresses import ips_of
-from .model import AddressModel, Switch
+from .model import AddressModel, Switch, holders_of
 from .rows import (
     BALANCER,
     COLUMNS,
@@ -94,8 +94,8 @@ def scope_of(site: AddressModel, listed: Uuids, follow: bool) -> ConflictScope:
     held = {**named, ROUTER_PORT: named[ROUTER_PORT] | scope.links}
     for table, column in _HELD.items():
         scope.routers.update(rows.find(ROUTER, column, held[table]))
-    scope.routers.update(_balancing(rows, ROUTER, named[BALANCER]))
-    scope.balancing.update(_balancing(rows, SWITCH, named[BALANCER]))
+    scope.routers.update(holders_of(rows, ROUTER, named[BALANCER]))
+    scope.balancing.update(holders_of(rows, SWITCH, named[BALANCER]))
     return scope
 
 
@@ -145,10 +145,3 @@ def _rules_with_addresses_of(rows: AddressRows, switch: Switch, ports: set[str])
     for port in ports.intersection(switch.ports):
         addresses += ips_of(switch.entries(port))
     return rows.find(NAT, "external_ip", addresses)
-
-
-def _balancing(rows: AddressRows, table: str, balancers: Collection[str]) -> Table:
-    """Return the switches or routers that have one of some load balancers."""
-    directly = rows.find(table, "load_balancer", balancers)
-    groups = rows.find(GROUP, "load_balancer", balancers)
-    return {**directly, **rows.find(table, "load_balancer_group", groups)}

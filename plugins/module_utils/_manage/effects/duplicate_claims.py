@@ -7,34 +7,17 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 from itertools import chain
-from typing import NamedTuple
 
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.query import all_rows, including
 from ..._base.ovsdb.view import Row, View
+from ..._ovn.relations import BALANCER_COLUMNS, load_balancers_of
 from ..._ovn.tables.named import NAME_KEY
 
 _KEYS = {"Logical_Switch": "other_config", "Logical_Router": "options"}  # the columns with requested-tnl-key
-
-
-class AttachedTable(NamedTuple):
-    """A table whose rows are attached to switches or routers, which use each key of a map once.
-
-    :param holders: by table, the column that refers to the rows.
-    """
-
-    column: str
-    holders: Mapping[str, str]
-    what: str
-
-
-SHARED = {
-    "Load_Balancer": AttachedTable(
-        "vips", {"Logical_Switch": "load_balancer", "Logical_Router": "load_balancer"}, "virtual address"
-    ),
-    "DNS": AttachedTable("records", {"Logical_Switch": "dns_records"}, "name"),
-}
-CLAIMING = (*_KEYS, *SHARED)
+_BALANCER = "Load_Balancer"
+_GROUP = "Load_Balancer_Group"
+CLAIMING = (*_KEYS, _BALANCER, "DNS")
 
 
 def taken_tunnel_keys(northbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[str]:
@@ -67,29 +50,48 @@ def taken_tunnel_keys(northbound: Client, rows: Mapping[str, Collection[str]]) -
 
 def taken_keys(northbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[str]:
     """Return a warning for each virtual address and each name that two rows of one switch or router have."""
-    for table, shared in SHARED.items():
-        written = set(rows.get(table, ()))
-        if not written:
-            continue
-        columns = {holder: ("name", column) for holder, column in shared.holders.items()}
-        view = View(northbound, {**columns, table: ("name", "external_ids", "protocol", shared.column)})
-        results = view.search(*(including(holder, column, written) for holder, column in shared.holders.items()))
-        for column, holders in zip(shared.holders.values(), results):
-            view.follow(holders, column)
-            for holder in holders:
-                yield from _taken_in(holder, getattr(holder, column), shared, written)
+    if balancers := set(rows.get(_BALANCER, ())):
+        yield from _taken_vips(northbound, balancers)
+    if records := set(rows.get("DNS", ())):
+        yield from _taken_names(northbound, records)
 
 
-def _taken_in(holder: Row, attached: list[Row], shared: AttachedTable, written: set[str]) -> Iterator[str]:
+def _taken_vips(northbound: Client, written: set[str]) -> Iterator[str]:
+    columns = dict.fromkeys(_KEYS, ("name", *BALANCER_COLUMNS))
+    view = View(
+        northbound, {**columns, _GROUP: ("load_balancer",), _BALANCER: ("name", "external_ids", "protocol", "vips")}
+    )
+    written_groups = [group.uuid for group in view.find(_GROUP, "load_balancer", written)]
+    for table in _KEYS:
+        directly, through_group = view.search(
+            including(table, "load_balancer", written), including(table, "load_balancer_group", written_groups)
+        )
+        holders = list(dict.fromkeys(directly + through_group))
+        groups = {group.uuid: group for group in view.follow(holders, "load_balancer_group")}
+        view.follow(holders, "load_balancer")
+        for holder in holders:
+            balancers = view.get(_BALANCER, load_balancers_of(holder, groups))
+            yield from _taken_in(holder, balancers, "vips", "virtual address", written)
+
+
+def _taken_names(northbound: Client, written: set[str]) -> Iterator[str]:
+    view = View(northbound, {"Logical_Switch": ("name", "dns_records"), "DNS": ("external_ids", "records")})
+    switches = view.find("Logical_Switch", "dns_records", written)
+    view.follow(switches, "dns_records")
+    for switch in switches:
+        yield from _taken_in(switch, switch.dns_records, "records", "name", written)
+
+
+def _taken_in(holder: Row, attached: list[Row], column: str, what: str, written: set[str]) -> Iterator[str]:
     """Return a warning for each key of a written row that another row of the same switch or router has."""
     first_with: dict[tuple[str, str], Row] = {}  # by key and protocol
     for row in sorted(attached, key=lambda row: row.uuid in written):  # written rows last
-        for key in row[shared.column]:
+        for key in row[column]:
             other = first_with.setdefault((key, row.protocol or "tcp"), row)
             is_template = key.startswith("^")
             if other is not row and row.uuid in written and not is_template:
                 yield (
-                    f"{row.table} {_name(row)} has the {shared.what} {key}, which {_name(other)} has as well in "
+                    f"{row.table} {_name(row)} has the {what} {key}, which {_name(other)} has as well in "
                     f"{holder.table} {holder.name}; OVN uses either of them"
                 )
 

@@ -25,6 +25,7 @@ from ..._base.ovsdb.commit import Done
 from ..._base.ovsdb.view import Row as ViewRow
 from ..._base.ovsdb.view import View
 from ..._ovn.nat_ports import ROUTER_COLUMNS, gateway_ports, port_with_network_of
+from ..._ovn.relations import bound_chassis, has_dynamic_addresses, is_gateway_port
 from ..._ovn.southbound.learned_routes import cannot_learn
 from ..._ovn.southbound.read import GLOBAL, Row, native_rows, rows_of, where, with_external_id
 from ..._ovn.southbound.wait import PAUSE, incremented, synchronise, wait_for
@@ -263,7 +264,7 @@ def _has_gateway(router: ViewRow, nat: Row) -> bool:
     gateways = gateway_ports(router)
     if nat["gateway_port"]:
         return any(port.uuid == nat["gateway_port"] for port in gateways)
-    if router.options.get("chassis") or len(gateways) == 1:
+    if bound_chassis(router) or len(gateways) == 1:
         return True
     return port_with_network_of(gateways, nat["external_ip"]) is not None
 
@@ -318,7 +319,7 @@ def _expected_bindings(table: str, port: Row) -> dict[str, str]:
             f"check its values, and {LOG}"
         )
     }
-    if table == ROUTER_PORTS and (port["gateway_chassis"] or port["ha_chassis_group"]):
+    if table == ROUTER_PORTS and is_gateway_port(port):
         expected[f"cr-{name}"] = (
             f"{table} {name}: its gateway chassis have no effect, since options:chassis already binds the whole "
             "router to one chassis; remove one of them"
@@ -374,6 +375,6 @@ def _without_dynamic_ip(northbound: Client, uuids: Collection[str]) -> list[Row]
     ports = []
     for port in _rows(northbound, PORTS, uuids):
         assigned = (port["dynamic_addresses"] or "").split()  # a MAC address, and the IP addresses that OVN has chosen
-        if len(assigned) < 2 and any("dynamic" in entry.split() for entry in port["addresses"]):
+        if len(assigned) < 2 and has_dynamic_addresses(port):
             ports.append(port)
     return ports

@@ -19,8 +19,9 @@ from ..._ovn.marks import CLUSTER_OWNER
 from ..._ovn.network.row_marks import has_shared_mark, subnet_marks
 from ..._ovn.network.rows import PORTS, ROUTERS, SWITCHES, marked_by
 from ..._ovn.network.stored import StoredNetwork
+from ..._ovn.relations import ADDRESS_COLUMNS, BALANCER_COLUMNS, GATEWAY_COLUMNS, address_entries, load_balancers_of
 from ..._ovn.routes import RouterRows
-from ..._ovn.southbound.read import Row, native_of, native_rows, of_uuid, rows_of
+from ..._ovn.southbound.read import Row, by_uuid, native_of, native_rows, of_uuid, rows_of
 from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.priorities import GatewayMember
 from ..._ovn.values import listed
@@ -31,13 +32,9 @@ from .model import DesiredNetwork, Segment
 
 _LOCALNET = ("_uuid", "name", "options", "tag_request", "tag", "external_ids")
 _GATEWAY = ("_uuid", "chassis_name", "priority", "external_ids")
-_PORT = Select(
-    PORTS, (), ("name", "type", "addresses", "dynamic_addresses", "port_security", "options", "external_ids")
-)
-_ROUTER = Select(ROUTERS, (), ("name", "nat", "load_balancer", "load_balancer_group", "external_ids"))
-_ROUTER_PORT = Select(
-    "Logical_Router_Port", (), ("name", "networks", "gateway_chassis", "ha_chassis_group", "external_ids")
-)
+_PORT = Select(PORTS, (), ("name", "type", *ADDRESS_COLUMNS, "port_security", "options", "external_ids"))
+_ROUTER = Select(ROUTERS, (), ("name", "nat", *BALANCER_COLUMNS, "external_ids"))
+_ROUTER_PORT = Select("Logical_Router_Port", (), ("name", "networks", *GATEWAY_COLUMNS, "external_ids"))
 _ROUTE = Select("Logical_Router_Static_Route", (), ("ip_prefix", "nexthop", "output_port", "policy", "external_ids"))
 
 
@@ -187,9 +184,8 @@ class Others:
     def used_in_network(self) -> set[int]:
         """Return the addresses in the rows that others have added to the network's routers and switches."""
         own = marked_by(self._network.name)
-        balancing = ("load_balancer", "load_balancer_group")
-        routers = self._read(Select(ROUTERS, own, (*balancing, *_IN_ROUTER)))
-        switches = self._read(Select(SWITCHES, own, balancing))
+        routers = self._read(Select(ROUTERS, own, (*BALANCER_COLUMNS, *_IN_ROUTER)))
+        switches = self._read(Select(SWITCHES, own, BALANCER_COLUMNS))
         texts = [text for text, _holder_name in self._of_balancers([*routers, *switches], self._stored.rows.by_uuid)]
         for column, select in _IN_ROUTER.items():
             for row in self._rows(select, _referred(routers, column).difference(self._stored.rows.by_uuid)):
@@ -227,8 +223,11 @@ class Others:
 
     def _of_balancers(self, routers: list[Row], ignored: Iterable[str] = ()) -> Iterator[tuple[str, str]]:
         group_uuids = _referred(routers, "load_balancer_group")
-        groups = self._rows(Select("Load_Balancer_Group", (), ("load_balancer",)), group_uuids)
-        uuids = _referred([*routers, *groups], "load_balancer").difference(ignored)
+        groups = by_uuid(self._rows(Select("Load_Balancer_Group", (), ("_uuid", "load_balancer")), group_uuids))
+        uuids: set[str] = set()
+        for router in routers:
+            uuids.update(load_balancers_of(router, groups))
+        uuids.difference_update(ignored)
         for balancer in self._rows(Select("Load_Balancer", (), ("name", "vips", "external_ids")), uuids):
             yield " ".join(map(host, balancer["vips"])), _holder("load balancer", balancer)
 
@@ -268,12 +267,7 @@ def _vlan(localnet: Row) -> Optional[int]:
 
 
 def _addresses(port: Row) -> list[str]:
-    return [
-        *port["addresses"],
-        *port["port_security"],
-        port["dynamic_addresses"] or "",
-        port["options"].get("virtual-ip", ""),
-    ]
+    return [*address_entries(port), *port["port_security"], port["options"].get("virtual-ip", "")]
 
 
 def _holder(what: str, row: dict[str, Any]) -> str:

@@ -22,6 +22,7 @@ from ..._base.errors import Conflict, Timeout
 from ..._base.ovsdb.client import MANY, Client, Select, guard, guard_existence, logged
 from ..._base.ovsdb.commit import commit
 from ..._base.ovsdb.poll import wait_until
+from ..._ovn.relations import ADDRESS_COLUMNS, address_entries
 from ..._ovn.southbound.read import Row, native_of, native_rows, rows_of, where
 from ..._ovn.southbound.wait import increment
 from ..._ovn.tables.columns import DRAIN_KEY
@@ -42,7 +43,7 @@ TABLE = "Logical_Switch_Port"
 SWITCH = "Logical_Switch"
 _COLUMNS = ("_uuid", "name", "addresses", "options", "external_ids")
 _NAMES = Select(TABLE, (), ("name", "external_ids"))
-_NEIGHBORS = Select(TABLE, (), ("name", "addresses", "dynamic_addresses", "options", "external_ids"))
+_NEIGHBORS = Select(TABLE, (), ("name", *ADDRESS_COLUMNS, "options", "external_ids"))
 _ROUTER_PORTS = Select("Logical_Router_Port", (), ("name", "networks"))
 _LISTED = 20
 
@@ -278,7 +279,7 @@ class PoolManager:
         uuids = set(switches[0]["ports"]) if switches else set()
         router_ports = []
         for port in self._others(rows_of(self.northbound, _NEIGHBORS, uuids)):
-            yield port["name"], [*port["addresses"], port["dynamic_addresses"] or ""]
+            yield port["name"], address_entries(port)
             if "router-port" in port["options"]:
                 router_ports.append(where(_ROUTER_PORTS, "name", port["options"]["router-port"]))
         for port in chain.from_iterable(native_rows(self.northbound, *router_ports)):

@@ -15,6 +15,7 @@ from ..._base.ovsdb.changes import Changes
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.query import all_rows, having, including
 from ..._base.ovsdb.view import Row, View
+from ..._ovn.relations import ADDRESS_COLUMNS, BALANCER_COLUMNS, GATEWAY_COLUMNS, address_entries, load_balancers_of
 from ..._ovn.southbound.equal_routes import is_within
 from ..._ovn.tables.known_bugs import STATEFUL_ACL_STOPS_EVPN
 from ..._ovn.tables.releases import needs, northd_version, older, parse_version
@@ -24,7 +25,7 @@ SWITCH = "Logical_Switch"
 PORT = "Logical_Switch_Port"
 ROUTER = "Logical_Router"
 ROUTER_PORT = "Logical_Router_Port"
-_GATEWAY_PORTS = (having(ROUTER_PORT, "gateway_chassis"), having(ROUTER_PORT, "ha_chassis_group"))
+_GATEWAY_PORTS = [having(ROUTER_PORT, column) for column in GATEWAY_COLUMNS]
 
 _Finding = TypeVar("_Finding", bound="str | tuple[str, str]")
 
@@ -193,8 +194,9 @@ _SOURCE_COLUMNS = {
     ),
 }
 _FLOATING_IP_COLUMNS = {
-    ROUTER: ("name", "nat", "ports", "options", "load_balancer", "load_balancer_group"),
+    ROUTER: ("name", "nat", "ports", "options", *BALANCER_COLUMNS),
     ROUTER_PORT: ("networks",),
+    "Load_Balancer_Group": ("load_balancer",),
     "NAT": ("type", "external_ip"),
 }
 
@@ -301,7 +303,7 @@ def _floating_ips_of_routers(client: Client, changes: Changes) -> Iterator[str]:
 
 def _dropped_addresses(router: Row) -> set[str]:
     """Return the addresses of a router to which it drops packets, unless a rule for source NAT uses them."""
-    if router["load_balancer"] or router["load_balancer_group"]:
+    if load_balancers_of(router, {group.uuid: group for group in router.load_balancer_group}):
         return set()
     addresses = set()
     for port in router.ports:
@@ -312,18 +314,16 @@ def _dropped_addresses(router: Row) -> set[str]:
 
 # -- several gateway ports ---------------------------------------------------------------
 
-_BALANCER_COLUMNS = ("load_balancer", "load_balancer_group")
-
 
 def _unsupported_balancers(client: Client, changes: Changes) -> Iterator[str]:
     """Before OVN 25.03, load balancers work on one gateway port of a router at most."""
     schema = client.schema
     if not older(schema.name, "25.03", schema.version):
         return
-    writes_gateway = changes.writes(ROUTER_PORT, "gateway_chassis", "ha_chassis_group")
-    if not writes_gateway and not changes.writes(ROUTER, *_BALANCER_COLUMNS):
+    writes_gateway = changes.writes(ROUTER_PORT, *GATEWAY_COLUMNS)
+    if not writes_gateway and not changes.writes(ROUTER, *BALANCER_COLUMNS):
         return
-    for name in new_routers_with_several_gateways(client, changes, _BALANCER_COLUMNS):
+    for name in new_routers_with_several_gateways(client, changes, BALANCER_COLUMNS):
         yield (
             f'router "{name}" has load balancers and several gateway ports, '
             f"which {needs(schema.name, '25.03', schema.version)}"
@@ -355,9 +355,9 @@ _PROBE_COLUMNS = {
     "Load_Balancer_Group": ("load_balancer",),
     _PORT_CHECK: ("src_ip",),
     SWITCH: ("name", "ports"),
-    PORT: ("name", "type", "addresses", "dynamic_addresses", "options", "health_checks"),
-    ROUTER: ("name", *_BALANCER_COLUMNS),
-    ROUTER_PORT: ("name", "networks"),
+    PORT: ("name", "type", *ADDRESS_COLUMNS, "options", "health_checks"),
+    ROUTER: ("name", *BALANCER_COLUMNS),
+    ROUTER_PORT: ("name", "mac", "networks"),
 }
 
 
@@ -407,12 +407,8 @@ def _taken_sources_in(switch: Row, probes: list[_Probe], router_ports: dict[str,
         if probe.port in names:
             probes_by_source.setdefault(probe.source, []).append(probe)
     for port in switch.ports:
-        peer = _router_port_name(port)
-        router_port = router_ports.get(peer)
-        if not peer:
-            addresses = ips_of([*port.addresses, port.dynamic_addresses])
-        else:
-            addresses = ips_of(router_port.networks) if router_port else []
+        router_port = router_ports.get(_router_port_name(port))
+        addresses = ips_of(address_entries(port, router_port))
         for source in sorted(probes_by_source.keys() & addresses):
             routers = {router.name for router in router_port.referrers(ROUTER, "ports")} if router_port else set()
             checked_ports = [probe.port for probe in probes_by_source[source] if routers.isdisjoint(probe.routers)]
@@ -451,10 +447,10 @@ def _probes(view: View) -> set[_Probe]:
 
 def _routers_by_balancer(view: View) -> dict[str, set[str]]:
     """Return the names of the routers that have a load balancer, directly or by a group, by its uuid."""
-    routers, _groups = view.search(all_rows(ROUTER), all_rows("Load_Balancer_Group"))
+    routers, groups = view.search(all_rows(ROUTER), all_rows("Load_Balancer_Group"))
     names: dict[str, set[str]] = {}
+    groups_by_uuid = {group.uuid: group for group in groups}
     for router in routers:
-        for holder in (router, *router.load_balancer_group):
-            for uuid in holder["load_balancer"]:
-                names.setdefault(uuid, set()).add(router.name)
+        for uuid in load_balancers_of(router, groups_by_uuid):
+            names.setdefault(uuid, set()).add(router.name)
     return names

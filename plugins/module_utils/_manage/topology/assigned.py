@@ -17,6 +17,7 @@ from typing import Any, NamedTuple, Optional
 from ..._base.addresses import ips_of, macs_of
 from ..._base.errors import few
 from ..._base.ovsdb.client import MANY, Client, Select
+from ..._ovn.relations import ADDRESS_COLUMNS, address_entries
 from ..rows.current import StoredRow
 from .document import Kinds, Node, nodes_of
 from .kinds import DYNAMIC_ADDRESSES
@@ -102,7 +103,7 @@ def _taken(client: Client, writes: list[_Write], removed: Container[str]) -> dic
     taken: dict[tuple[Any, ...], str] = {}
     for uuid, port in _read_rivals(client, writes, switch_of_port, removed):
         if (uuid, DYNAMIC_ADDRESSES) not in rewritten:
-            for address in _addresses([*port["addresses"], port[DYNAMIC_ADDRESSES]]):
+            for address in _addresses(address_entries(port)):
                 taken[switch_of_port.get(uuid), address] = port["name"]
         if (uuid, "tag") not in rewritten:
             taken[port["parent_name"], port["tag"]] = port["name"]
@@ -125,7 +126,7 @@ def _read_rivals(
 ) -> Iterable[tuple[str, dict[str, Any]]]:
     """Read the remaining ports with the same switch or the same parent as a written port."""
     parents = {write.port.desired.columns.get("parent_name") for write in writes if write.column == "tag"} - {None, ""}
-    columns = ("_uuid", "name", "addresses", DYNAMIC_ADDRESSES, "parent_name", "tag")
+    columns = ("_uuid", "name", *ADDRESS_COLUMNS, "parent_name", "tag")
     if len(parents) > MANY:
         selects = [Select(_TABLE, (), columns)]
     else:

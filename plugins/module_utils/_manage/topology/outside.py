@@ -17,9 +17,10 @@ from ..._base.addresses import IPV6, SubnetRange, is_link_local, parse_numbers, 
 from ..._base.errors import Conflict, few
 from ..._base.ovsdb.client import Client
 from ..._ovn.network.row_marks import workload_name
+from ..._ovn.relations import has_unknown_addresses
 from ..._ovn.tables.columns import OWNER_KEY
-from ..address_conflicts.model import AddressModel, Switch, option, permitted
-from ..address_conflicts.rows import BALANCER, NAT, PORT, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Row, Table
+from ..address_conflicts.model import AddressModel, Switch, holders_of, option, permitted
+from ..address_conflicts.rows import BALANCER, GROUP, NAT, PORT, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Row, Table
 from ..rows.operations import Operation
 from .diff import RowChange
 from .plan import TreePlan
@@ -92,7 +93,7 @@ class _Holdings:
                 self.addresses.setdefault(use.address, []).append(holder)
 
     def _add_port(self, switch: Switch, uuid: str, port: Row) -> None:
-        is_exclusive = "unknown" not in (port.get("addresses") or ())
+        is_exclusive = not has_unknown_addresses(port)
         holder = AddressHolder(_owner_of(port), uuid, f"the {switch.label(uuid)}", is_exclusive)
         its_addresses = set()
         for mac, addresses in map(parse_numbers, switch.entries(uuid)):
@@ -184,7 +185,7 @@ def _can_add_address(change: RowChange) -> bool:
         return False
     if change.entity.table == BALANCER:  # its backends change more often
         return bool(change.after.get("vips", {}).keys() - (change.before or {}).get("vips", {}).keys())
-    return change.entity.table in (PORT, ROUTER, ROUTER_PORT, NAT)
+    return change.entity.table in (PORT, ROUTER, ROUTER_PORT, NAT, GROUP)
 
 
 def _concerned_segments(site: AddressModel, localnets: Table, plan: TreePlan) -> set[_Segment]:
@@ -204,7 +205,9 @@ def _switches_at_routers(site: AddressModel, plan: TreePlan, changes: list[RowCh
     """Return the switches at the routers of the document, and at those whose load balancers change."""
     routers = site.rows.find(ROUTER, "name", {node.label for node in plan.nodes if node.kind.entity.table == ROUTER})
     balancers = [change.uuid for change in changes if change.entity.table == BALANCER and change.uuid]
-    routers.update(site.rows.find(ROUTER, "load_balancer", balancers))
+    routers.update(holders_of(site.rows, ROUTER, balancers))
+    groups = [change.uuid for change in changes if change.entity.table == GROUP and change.uuid]
+    routers.update(site.rows.find(ROUTER, "load_balancer_group", groups))
     ports = []
     for router in site.routers(routers):
         ports += [link.name for link in router.links.values()]

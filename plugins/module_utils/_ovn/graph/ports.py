@@ -174,13 +174,17 @@ class Network:
         """
         if port["type"] == "virtual":
             return self._virtual_addresses(port)
+        return _parse_addresses(self.entries(port))
+
+    def entries(self, port: Row) -> list[str]:
+        """Return the `mac` column of a port binding, with the assigned addresses in place of `dynamic`."""
         entries = []
         for entry in port["mac"]:
             if "dynamic" in entry.split():
                 entries.append(self._dynamic.get(port["logical_port"], entry))
             else:
                 entries.append(entry)
-        return _parse_addresses(entries)
+        return entries
 
     def _virtual_addresses(self, port: Row) -> list[Address]:
         parent = self.find(port["virtual_parent"] or "")

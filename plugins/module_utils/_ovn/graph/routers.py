@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import host, ips_of
 from ..._base.ovsdb.client import Select
+from ..relations import BALANCER_COLUMNS, load_balancers_of
 from ..southbound.read import by_uuid, native_rows
 from .ports import Address, Network, Row
 from .walk import walk
@@ -20,7 +21,7 @@ _ROWS = (
     Select(
         "Logical_Router",
         (),
-        ("_uuid", "ports", "nat", "static_routes", "policies", "load_balancer", "load_balancer_group", "external_ids"),
+        ("_uuid", "ports", "nat", "static_routes", "policies", *BALANCER_COLUMNS, "external_ids"),
     ),
     Select("Load_Balancer_Group", (), ("_uuid", "load_balancer")),
     Select("Load_Balancer", (), ("_uuid", "name", "vips", "protocol")),
@@ -97,17 +98,6 @@ def is_gateway(gateway: Optional[str], port: Row, addresses: Iterable[Address]) 
     if gateway in (port["logical_port"], port["options"].get("peer")):
         return True
     return any(address.ip in ips_of([gateway]) for address in addresses)
-
-
-def balancers_of(router: Row, groups: Mapping[str, Iterable[str]]) -> list[str]:
-    """Return the uuids of the load balancers of a router, including those of its groups.
-
-    :param groups: the load balancers of each group, by uuid.
-    """
-    uuids = list(router["load_balancer"])
-    for group in router["load_balancer_group"]:
-        uuids += groups.get(group, ())
-    return list(dict.fromkeys(uuids))
 
 
 def is_distributed(nat: Row) -> bool:
@@ -327,9 +317,9 @@ def _read(network: Network) -> dict[str, Row]:
     rows = {}
     for table in other_tables:
         rows.update(by_uuid(table))
-    members = {group["_uuid"]: group["load_balancer"] for group in groups}
+    groups_by_uuid = by_uuid(groups)
     for router in routers:
-        rows[router["_uuid"]] = {**router, "load_balancer": balancers_of(router, members)}
+        rows[router["_uuid"]] = {**router, "load_balancer": load_balancers_of(router, groups_by_uuid)}
     return rows
 
 

@@ -15,6 +15,7 @@ from ..._base.addresses import is_address, number_of, parse_numbers
 from ..._base.ovsdb.client import MANY
 from ..._base.ovsdb.excerpt import VersionedRow, each_equal, each_uuid, read_versioned
 from ..graph.names import NameKind
+from ..relations import ADDRESS_COLUMNS, address_entries, load_balancers_of
 from ..tables.columns import OWNER_KEY
 from .island import Island
 from .outline import BALANCER, GROUP, PORT, NoSlice, SiteOutline
@@ -80,7 +81,9 @@ class IslandFinder:
             groups = read_versioned(self._client, GROUP, each_uuid("_uuid", [row.uuid]), ["ports"])
             return groups[0].uuids("ports") if groups else []
         if row.table == BALANCER:
-            return [uuid for uuid, holder in self._outline.datapaths.items() if row.uuid in holder["load_balancer"]]
+            balancer_groups = self._outline.table("Load_Balancer_Group")
+            datapaths = self._outline.datapaths.values()
+            return [holder.uuid for holder in datapaths if row.uuid in load_balancers_of(holder, balancer_groups)]
         return [row.uuid]
 
     def address(self, text: str, senders: Collection[Island] = ()) -> set[Island]:
@@ -100,8 +103,8 @@ class IslandFinder:
     @cached_property
     def _ports_by_address(self) -> dict[int, list[str]]:
         ports = defaultdict[int, list[str]](list)
-        for row in read_versioned(self._client, PORT, columns=["addresses", "dynamic_addresses"]):
-            for entry in filter(None, [*row["addresses"], row["dynamic_addresses"]]):
+        for row in read_versioned(self._client, PORT, columns=ADDRESS_COLUMNS):
+            for entry in address_entries(row):
                 _mac, addresses = parse_numbers(entry)
                 for address in addresses:
                     ports[address].append(row.uuid)

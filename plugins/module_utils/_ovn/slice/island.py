@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from ..._base.addresses import SubnetRange, host, link_local, macs_of, number_of, subnet_of
 from ..._base.ovsdb.excerpt import VersionedRow
+from ..relations import has_unknown_addresses
 from ..tables.columns import OWNER_KEY
 
 
@@ -113,7 +114,7 @@ class Island:
         if not self.links:
             return True
         for link in self.links:
-            if "unknown" in link.switch_port["addresses"] or "arp_proxy" in link.switch_port["options"]:
+            if has_unknown_addresses(link.switch_port) or "arp_proxy" in link.switch_port["options"]:
                 return False
         return all(address is not None and self.has_inside(address) for address in map(number_of, self._targets()))
 

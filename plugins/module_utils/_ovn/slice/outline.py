@@ -18,6 +18,7 @@ from typing import Optional
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.excerpt import VersionedRow, each_uuid, read_versioned, reference_columns
 from ..graph.walk import walk
+from ..relations import BALANCER_COLUMNS, load_balancers_of
 from .island import BorderLink, Island
 
 SWITCH = "Logical_Switch"
@@ -37,7 +38,7 @@ _COLUMNS = {
     GROUP: ("name",),
 }
 _PORT_COLUMNS = ("name", "type", "options", "peer", "addresses")
-_RULES = ("acls", "qos_rules", "load_balancer", "load_balancer_group", "forwarding_groups")
+_RULES = ("acls", "qos_rules", *BALANCER_COLUMNS, "forwarding_groups")
 _AT_A_BORDER = {"localnet", "router", "localport"}
 _EXITS = ("localnet", "l2gateway", "vtep", "remote")
 _ADDRESSES = r"ip[46]\.(?:src|dst) == [\da-f.:/{}, ]+"
@@ -82,6 +83,12 @@ class SiteOutline:
             table = self.table(reference_columns(self.client.schema, row.table)[column])
             targets += [table[uuid] for uuid in row.uuids(column) if uuid in table]
         return targets
+
+    def balancers_of(self, datapath: VersionedRow) -> list[VersionedRow]:
+        """Return the load balancers of a switch or router."""
+        balancers = self.table(BALANCER)
+        uuids = load_balancers_of(datapath, self.table("Load_Balancer_Group"))
+        return [balancers[uuid] for uuid in uuids if uuid in balancers]
 
     def groups_with(self, ports: Iterable[str]) -> set[str]:
         """Return the uuids of the port groups that have one of some ports."""
@@ -182,14 +189,16 @@ class SiteOutline:
     def _island(self, uuids: Iterable[str]) -> Island:
         datapaths = [self.datapaths[uuid] for uuid in uuids]
         routers = [row for row in datapaths if row.table == ROUTER]
-        balancer_groups = self.referenced(routers, "load_balancer_group")
+        balancers = []
+        for router in routers:
+            balancers += self.balancers_of(router)
         return Island(
             datapaths=datapaths,
             router_ports=self.referenced(routers, "ports"),
             nat=self.referenced(routers, "nat"),
             routes=self.referenced(routers, "static_routes"),
             policies=self.referenced(routers, "policies"),
-            balancers=self.referenced([*routers, *balancer_groups], "load_balancer"),
+            balancers=balancers,
             has_own_exit=any(row.uuid in self._with_exit or _has_evpn(row) for row in datapaths),
         )
 

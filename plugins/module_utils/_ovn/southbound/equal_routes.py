@@ -22,6 +22,7 @@ from ..._base.addresses import ips_of, split_endpoint
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.query import all_rows, including
 from ..._base.ovsdb.view import Row, View
+from ..relations import BALANCER_COLUMNS, load_balancers_of
 from ..tables.known_bugs import ROUTE_FOR_EACH_REASON
 from ..tables.releases import northd_version, older, parse_version, release
 from .read import items
@@ -34,7 +35,7 @@ _ROUTER = "Logical_Router"
 _ROUTER_PORT = "Logical_Router_Port"
 _PORT = "Logical_Switch_Port"
 COLUMNS = {
-    _ROUTER: ("name", "ports", "options", "nat", "static_routes", "load_balancer", "load_balancer_group"),
+    _ROUTER: ("name", "ports", "options", "nat", "static_routes", *BALANCER_COLUMNS),
     _ROUTER_PORT: ("name", "networks", "options", "peer"),
     "Logical_Router_Static_Route": ("ip_prefix", "nexthop", "output_port", "options"),
     "NAT": ("external_ip",),
@@ -247,9 +248,9 @@ def _external_ips(routers: Collection[Row]) -> set[str]:
 def _vips(routers: Collection[Row]) -> set[str]:
     addresses: set[str] = set()
     for router in routers:
-        for holder in (router, *router.load_balancer_group):
-            for balancer in holder.load_balancer:
-                addresses.update(split_endpoint(vip)[0] for vip in balancer.vips)
+        groups = {group.uuid: group for group in router.load_balancer_group}
+        for balancer in router.view.get("Load_Balancer", load_balancers_of(router, groups)):
+            addresses.update(split_endpoint(vip)[0] for vip in balancer.vips)
     return addresses
 
 

@@ -14,6 +14,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..._base.packets.formats import BFD
 from ..._ovn.graph.ports import Network
 from ..._ovn.inside_host import inside
+from ..._ovn.relations import GATEWAY_COLUMNS
 from ..._ovn.southbound.read import HA_CHASSIS, HA_GROUPS, candidates, items, native_rows, pairs
 from ..._ovn.southbound.unchecked_backends import CheckedBackend
 from ..._ovn.southbound.vxlan import uses_vxlan
@@ -34,7 +35,7 @@ _PRIORITIES = (
     Select("HA_Chassis", (), ("_uuid", "chassis_name", "priority")),
 )
 _REDUNDANT = (
-    Select("Logical_Router_Port", (), ("_uuid", "name", "gateway_chassis", "ha_chassis_group")),
+    Select("Logical_Router_Port", (), ("_uuid", "name", *GATEWAY_COLUMNS)),
     Select("Logical_Switch_Port", (("ha_chassis_group", "!=", ["set", []]),), ("name", "ha_chassis_group")),
     Select("HA_Chassis_Group", (), ("_uuid", "ha_chassis")),
 )

@@ -11,6 +11,12 @@ from ipaddress import IPv4Interface, IPv4Network
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client, Select
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.relations import (
+    ADDRESS_COLUMNS,
+    GATEWAY_COLUMNS,
+    address_entries,
+    is_gateway_port,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.read import Row, native_rows
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import OWNER_KEY
 
@@ -114,7 +120,7 @@ def read_site(client: Client, settings: Settings) -> ExistingRows:
 
 def _read(client: Client, settings: Settings) -> _Rows:
     of_switches = [Select("Logical_Switch", (("name", "==", name),), ("_uuid", "name")) for name in settings.switches]
-    port_columns = ("_uuid", "name", "addresses", "dynamic_addresses")
+    port_columns = ("_uuid", "name", *ADDRESS_COLUMNS)
     of_workloads = [
         Select("Logical_Switch_Port", (("name", "==", workload["port"]),), port_columns)
         for workload in settings.workloads
@@ -122,7 +128,7 @@ def _read(client: Client, settings: Settings) -> _Rows:
     routers, router_ports, routes, nat, balancers, *named = native_rows(
         client,
         Select("Logical_Router", (("name", "==", settings.router),), ("ports", "static_routes", "options")),
-        Select("Logical_Router_Port", _OF_OTHERS, ("_uuid", "name", "networks", "gateway_chassis", "ha_chassis_group")),
+        Select("Logical_Router_Port", _OF_OTHERS, ("_uuid", "name", "networks", *GATEWAY_COLUMNS)),
         Select("Logical_Router_Static_Route", _OF_OTHERS, ("_uuid", "ip_prefix", "policy", "route_table", "nexthop")),
         Select("NAT", _OF_OTHERS, ("external_ip",)),
         Select("Load_Balancer", _OF_OTHERS, ("vips",)),
@@ -150,7 +156,7 @@ def _uplinks(client: Client, ports: list[Row], settings: Settings) -> list[Gatew
     """Return the uplinks among the ports of the router, first those that have all addresses of the settings."""
     uplinks: list[GatewayPort] = []
     for port in ports:
-        if port["gateway_chassis"] or port["ha_chassis_group"]:
+        if is_gateway_port(port):
             uplinks += _uplink(client, port)
 
     def lacks_addresses(uplink: GatewayPort) -> bool:
@@ -192,8 +198,7 @@ def _addresses(texts: Iterable[str]) -> Iterator[IPv4Interface]:
 
 def _of_port(row: Mapping[str, Any]) -> list[str]:
     """Return the IPv4 addresses of a switch port."""
-    texts = [*sorted(row["addresses"]), row["dynamic_addresses"] or ""]
-    return list(dict.fromkeys(str(address.ip) for address in _addresses(texts)))
+    return list(dict.fromkeys(str(address.ip) for address in _addresses(address_entries(row))))
 
 
 def _uplink(client: Client, port: Mapping[str, Any]) -> Iterator[GatewayPort]:

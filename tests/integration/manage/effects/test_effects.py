@@ -389,6 +389,23 @@ def test_names_and_virtual_addresses_of_another_row(site: Site) -> None:
             assert run(site, module, {"name": name, "state": "absent"}) == []
 
 
+@pytest.mark.parametrize("written", ["grouped", "direct"])
+def test_virtual_address_of_a_load_balancer_in_a_group(site: Site, written: str) -> None:
+    document = {
+        "load_balancers": [
+            {"name": "grouped", "vips": {"10.9.8.1:80": "10.1.0.11:80"}},
+            {"name": "direct", "vips": {"10.9.8.2:80": "10.1.0.11:80"}},
+        ],
+        "load_balancer_groups": [{"name": "all", "load_balancer": ["grouped"]}],
+        "logical_switches": [{"name": "balanced", "load_balancer": ["direct"], "load_balancer_group": ["all"]}],
+    }
+    assert run(site, "topology", {"document": document, "owner": "vips", "exact": True}) == []
+    both = {"10.9.8.1:80": "10.1.0.11:80", "10.9.8.2:80": "10.1.0.11:80"}
+    (warning,) = run(site, "load_balancer", {"name": written, "vips": both})
+    assert "has as well in Logical_Switch balanced; OVN uses either of them" in warning
+    run(site, "logical_switch", {"name": "balanced", "state": "absent"})
+
+
 def test_chassis_that_does_not_exist(site: Site) -> None:
     port = {"switch": "web", "name": "pinned", "options": {"requested-chassis": "hv-7"}}
     assert run(site, "logical_switch_port", port) == [], "there are no chassis yet"

@@ -137,6 +137,22 @@ def test_undo_takes_no_name(bench: Bench, site: Networks) -> None:
     bench.refused("topology", {"owner": "a-b", "undo": True}, "belongs to a_b, and names are global")
 
 
+def test_outside_address_through_a_load_balancer_group(bench: Bench, site: Networks) -> None:
+    site.apply(team("web"))
+    bench.db.ctl("lb-add", "www", "192.0.2.99:80", "10.1.0.9:80")
+    bench.module("load_balancer_group", {"name": "all", "load_balancer": ["www"]})
+    bench.module("logical_router", {"name": "web", "load_balancer_group": ["all"]}, warnings=True)
+    vips = {f"{TAKEN}:80": "10.1.0.9:80"}
+    changed = {"load_balancers": [{"name": "www", "vips": vips}]}
+    added = {
+        "load_balancers": [{"name": "new", "vips": vips}],
+        "load_balancer_groups": [{"name": "all", "load_balancer": ["www", "new"]}],
+    }
+    for document in (changed, added):
+        options = {"owner": "web", "adopt": True, "document": document}
+        bench.refused("topology", options, TAKEN, "of pay", code="conflict")
+
+
 def test_outside_address_of_another_owner(bench: Bench, site: Networks) -> None:
     floating = {"type": "dnat_and_snat", "external_ip": TAKEN, "logical_ip": "10.1.0.9"}
     balancer = {"name": "www", "vips": {f"{TAKEN}:80": "10.1.0.9:80"}, "routers": ["web"]}
