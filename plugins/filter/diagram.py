@@ -11,9 +11,14 @@ version_added: 1.0.0
 description:
   - Draws a network from a document. Pass a document for M(northbound.ovn.topology) to draw a network before it exists,
     or an export from M(northbound.ovn.topology_info) to draw the live network.
-  - Shows routers with their routes, NAT rules and load balancers, switches, ports and physical networks. The lines to a
-    router are labeled with its networks and gateway chassis.
-  - If there are many routes, rules or ports, the diagram shows only their number.
+  - To draw a network definition, pass the RV(northbound.ovn.network#module:document) result of
+    M(northbound.ovn.network), which is also returned in check mode. The filter refuses the definition itself.
+  - Shows routers with their routes and NAT rules, switches, ports and physical networks. The lines to a router are
+    labeled with its networks and gateway chassis.
+  - Each router and switch shows its load balancers, including those of its groups. Load balancers that no router or
+    switch in the document uses are listed separately.
+  - If there are many routes, rules, load-balanced addresses or ports, the diagram shows only their number.
+  - A top-level key that is not a table causes a warning, or an error if the input has no switches or routers.
 author: The northbound.ovn authors (@northbound-ovn)
 positional: format
 options:
@@ -95,7 +100,7 @@ _value:
   type: str
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
@@ -133,6 +138,8 @@ def diagram(
             raise AnsibleFilterError(
                 f"northbound.ovn.diagram: {option}: {value!r} must be one of {', '.join(choices)}."
             )
+    if isinstance(document, Mapping):
+        _check_keys(document)
     try:
         picture = graph(document, {"names": True, "count": False}.get(ports), NEUTRON if labels == "neutron" else {})
     except (AttributeError, KeyError, TypeError, ValueError) as e:
@@ -151,6 +158,27 @@ def diagram(
     if format == "dot":
         return dot(picture, direction)
     return mermaid(picture, direction)
+
+
+def _check_keys(document: Mapping[Any, Any]) -> None:
+    """Report the keys that are not tables, since the diagram omits them."""
+    from ansible.utils.display import Display
+    from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few, printable
+    from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import BACKUP
+    from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
+
+    unknown = [printable(str(key)) for key in document if key not in ROOTS and key != BACKUP]
+    if not unknown:
+        return
+    problem = f"these keys are not tables: {few(unknown)}"
+    if "logical_switches" in document or "logical_routers" in document:
+        Display().warning(f"northbound.ovn.diagram: {problem}. The diagram omits them.")
+        return
+    raise AnsibleFilterError(
+        f"northbound.ovn.diagram: the input has no logical_switches or logical_routers, and {problem}. "
+        "To draw a module's result, pass its document key. To draw a network definition, "
+        "run northbound.ovn.network with it (check mode is enough), and pass the document key of that result."
+    )
 
 
 class FilterModule:

@@ -11,6 +11,9 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import ips_of
 from ..network.row_marks import peer_name
+from ..relations import address_entries, bound_chassis, gateway_chassis_of, is_gateway_port
+from ..values import listed
+from .balancers import DocumentBalancers
 
 Row = Mapping[str, Any]
 NAMED = 20  # ports of a switch that are shown by name; more become one part with their number
@@ -82,27 +85,30 @@ def graph(document: Row, ports: Optional[bool] = None, keys: Optional[Mapping[st
     :param keys: see `Graph`.
     """
     picture = Graph(keys=keys or {})
-    router_ports = _add_routers(picture, document)
+    balancers = DocumentBalancers(document)
+    router_ports = _add_routers(picture, document, balancers)
     networks: dict[str, str] = {}
     for switch in _rows(document, "logical_switches"):
         subnet = (switch.get("other_config") or {}).get("subnet")
         details = [str(subnet)] if subnet else []
-        part = picture.add_row("switch", switch, *details)
+        part = picture.add_row("switch", switch, *details, *_balanced(balancers.vips_of(switch, "switches")))
         picture.datapaths[str(switch.get("name"))] = part
         _ports(picture, part, _rows(switch, "ports"), router_ports, networks, ports)
     _connect_peers(picture, document, router_ports)
+    if others := balancers.other_vips():
+        picture.add("missing", "no switch or router in this document", *_balanced(others))
     return picture
 
 
-def _add_routers(picture: Graph, document: Row) -> dict[str, _RouterPort]:
+def _add_routers(picture: Graph, document: Row, balancers: DocumentBalancers) -> dict[str, _RouterPort]:
     """Add the routers, and return their ports by name."""
     groups = {str(group.get("name")): group for group in _rows(document, "ha_chassis_groups")}
     router_ports = {}
     for router in _rows(document, "logical_routers"):
-        part = picture.add_row("router", router, *_details(document, router))
+        part = picture.add_row("router", router, *_details(router), *_balanced(balancers.vips_of(router, "routers")))
         picture.datapaths[str(router.get("name"))] = part
         for port in _rows(router, "ports"):
-            router_ports[str(port["name"])] = _RouterPort(part, _networks(port, groups))
+            router_ports[str(port["name"])] = _RouterPort(part, _networks(router, port, groups))
     return router_ports
 
 
@@ -170,23 +176,22 @@ def _ports(
 
 def _addresses(port: Row) -> list[str]:
     """Return the IP addresses of a port."""
-    return _few(ips_of(map(str, port.get("addresses") or [])), "addresses")
+    entries = address_entries({**port, "addresses": [str(entry) for entry in listed(port.get("addresses"))]})
+    return _few(list(dict.fromkeys(ips_of(entries))), "addresses")
 
 
-def _networks(port: Row, groups: Mapping[str, Row]) -> str:
+def _networks(router: Row, port: Row, groups: Mapping[str, Row]) -> str:
     """Return the label of a line to a router port: its addresses, and the chassis of a gateway."""
-    group = str(port.get("ha_chassis_group") or "")
-    chassis = _rows(port, "gateway_chassis") or _rows(groups.get(group, {}), "ha_chassis")
-    chassis.sort(key=lambda entry: -int(entry.get("priority") or 0))
-    gateway = " or ".join(str(entry["chassis_name"]) for entry in chassis) or group
     words = [str(network) for network in port.get("networks") or []]
-    if gateway:
-        words.append(f"gateway {gateway}")
+    if is_gateway_port(port, router):
+        group = str(port.get("ha_chassis_group") or "")
+        chassis = gateway_chassis_of(port, _rows(port, "gateway_chassis"), _rows(groups.get(group, {}), "ha_chassis"))
+        words.append(f"gateway {' or '.join(chassis) or group}")
     return ", ".join(words)
 
 
-def _details(document: Row, router: Row) -> list[str]:
-    """Return the routes, NAT rules and load balancers of a router."""
+def _details(router: Row) -> list[str]:
+    """Return the chassis of a gateway router, and a router's routes and NAT rules."""
     peers = {port["name"]: _peer_network(port) for port in _rows(router, "ports")}
     routes = []
     for row in _rows(router, "static_routes"):
@@ -194,16 +199,12 @@ def _details(document: Row, router: Row) -> list[str]:
         hop = f"peer {peer}" if peer else row.get("nexthop") or row.get("output_port")
         routes.append(f"{row['ip_prefix']} via {hop}")
     nat = [f"{row['type']} {row['logical_ip']} as {row['external_ip']}" for row in _rows(router, "nat")]
-    balancers = {str(row.get("name")): row for row in _rows(document, "load_balancers")}
-    vips: list[str] = []
-    for name in router.get("load_balancer") or []:
-        addresses = balancers.get(str(name), {}).get("vips") or [name]
-        vips += map(str, addresses)
-    return [
-        *_few(routes, "routes"),
-        *_few(nat, "NAT rules"),
-        *_few([f"balances {vip}" for vip in vips], "load-balanced addresses"),
-    ]
+    chassis = [f"gateway {bound_chassis(router)}"] if bound_chassis(router) else []
+    return [*chassis, *_few(routes, "routes"), *_few(nat, "NAT rules")]
+
+
+def _balanced(vips: list[str]) -> list[str]:
+    return _few([f"balances {vip}" for vip in vips], "load-balanced addresses")
 
 
 def _few(texts: list[str], what: str) -> list[str]:

@@ -13,6 +13,7 @@ import jinja2
 import pytest
 import yaml
 from ansible.errors import AnsibleFilterError
+from ansible.utils.display import Display
 from ansible_collections.northbound.ovn.plugins.filter.diagram import diagram
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.mermaid import code
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
@@ -70,6 +71,36 @@ def test_routers() -> None:
     assert "gateway hv2 or hv1" in diagram({"logical_routers": [one, two], "ha_chassis_groups": [group]})
 
 
+def test_unknown_key_beside_switches(monkeypatch: pytest.MonkeyPatch) -> None:
+    warnings: list[str] = []
+    monkeypatch.setattr(Display(), "warning", warnings.append)
+    assert diagram({**_switch(), "backup": {}, "port_groups": []}) == diagram(_switch())
+    assert diagram({}) == "flowchart TB\n"
+    assert not warnings
+    assert diagram({**_switch(), "logical_router": []}) == diagram(_switch())
+    assert warnings == ["northbound.ovn.diagram: these keys are not tables: logical_router. The diagram omits them."]
+
+
+def test_load_balancers_of_a_partial_document() -> None:
+    """A reference can be a uuid, a number or a comma-separated string, and its row can be in another document."""
+    uuid = "5e3c58ca-2a53-44e7-9b7a-7f8d1a6c7f5e"
+    document = {
+        "load_balancers": [
+            {"uuid": uuid, "name": "twin", "vips": {"10.0.0.1:80": ""}},
+            {"name": "twin", "vips": {"10.0.0.2:80": ""}, "routers": ["elsewhere"]},
+            {"name": 3, "vips": {"10.0.0.3:80": ""}, "switches": "web,db"},
+        ],
+        "logical_routers": [{"name": "edge", "load_balancer": [uuid, "theirs"], "load_balancer_group": ["all"]}],
+        "logical_switches": [{"name": "web", "load_balancer": [3]}, {"name": "db"}],
+    }
+    assert re.findall('"(.*)"', diagram(document)) == [
+        "edge<br>balances 10.0.0.1:80<br>balances theirs<br>balances group all",
+        "web<br>balances 10.0.0.3:80",
+        "db<br>balances 10.0.0.3:80",
+        "no switch or router in this document<br>balances 10.0.0.2:80",
+    ]
+
+
 def test_labels_of_neutron() -> None:
     ids = {"neutron:network_name": "neutron-5c1f", "neutron:port_name": ""}
     ports = [
@@ -99,6 +130,10 @@ def test_names_stay_text(kind: str) -> None:
     [
         (([],), "not a valid document"),
         (({"logical_switches": ["web"]},), "not a valid document"),
+        (({"name": "shop", "subnets": {"web": {"cidr": "10.1.0.0/24"}}},), "not tables: name, subnets.*check mode"),
+        (({"name": "shop", "load_balancers": {"site": {"port": 80}}},), "To draw a network definition"),
+        (({"changed": False, "document": _switch()},), "pass its document key"),
+        (({"logical_switchs": []},), "not tables: logical_switchs"),
         (({}, "svg"), "format: 'svg' must be one of mermaid, dot"),
     ],
 )
