@@ -39,8 +39,10 @@ options:
     description:
       - Return only these rows and everything nested in them. The keys are tables, named as in documents, and the values
         are lists of names. An empty list selects the whole table.
-      - Port groups, load balancers and DHCP options are not nested in a switch, so select them too. Without its port
-        groups, a recreated switch loses their ACLs, and no warning tells you so.
+      - Port groups, load balancers and DHCP options are not nested in a switch, so select them too. Warnings name the
+        omitted port groups that contain exported ports, the omitted rows in the exported rows' reference columns, and
+        the omitted address sets and port groups in their matches.
+      - A selected port group includes its ACLs and all its members, even the ports of other switches.
     type: dict
 seealso:
   - module: northbound.ovn.topology
@@ -115,8 +117,9 @@ def main() -> None:
             if not isinstance(names, list):
                 raise InvalidValue(f"{table}: {names!r} is not a list of names", option="roots")
         with closing(northbound(params)) as client:
-            document = export(client, params["owner"], params["roots"])
-            warn(module, recreation_warnings(client, document))
+            omissions: list[str] = []
+            document = export(client, params["owner"], params["roots"], omissions)
+            warn(module, [*omissions, *recreation_warnings(client, document)])
         return {"changed": False, "document": document}
 
     guarded(module, work)

@@ -26,11 +26,17 @@ _PORTS = "Logical_Switch_Port"
 _PLAIN = ("name", "addresses", "port_security", "external_ids")  # a plain port has values only in these columns
 
 
-def export(client: Client, owner: Optional[str] = None, roots: Optional[Mapping[str, list[str]]] = None) -> Document:
+def export(
+    client: Client,
+    owner: Optional[str] = None,
+    roots: Optional[Mapping[str, list[str]]] = None,
+    warnings: Optional[list[str]] = None,
+) -> Document:
     """Return the database as a document.
 
     :param owner: only export the rows of this owner, and the identity of other rows that contain some of them.
     :param roots: only export these rows of root tables, by the table's name in documents.
+    :param warnings: gets the warnings about related rows that `roots` omits.
     :raises InvalidValue: `roots` contains an unknown table.
     :raises NotFound: `roots` contains a row that does not exist.
     """
@@ -38,7 +44,11 @@ def export(client: Client, owner: Optional[str] = None, roots: Optional[Mapping[
         if table not in ROOTS:
             remedy = f"it must be one of {', '.join(ROOTS)}"
             raise InvalidValue(f"{table} is not a table in documents", option="roots", remedy=remedy)
-    return Export(client, owner, roots).document()
+    exported = Export(client, owner, roots)
+    document = exported.document()
+    if roots is not None and warnings is not None:
+        warnings += exported.omission_warnings()
+    return document
 
 
 class Export:
@@ -59,6 +69,7 @@ class Export:
         self._names: dict[str, str] = {}  # unique names by uuid
         self._nameless: set[str] = set()
         self._plain_ports: set[str] = set()
+        self._exported: dict[str, Kind] = {}  # the rows whose values are in the document, by uuid
         # the options that a row does not show if their column has this value
         self._unset: dict[Kind, dict[str, Any]] = {}
         self._listed: dict[str, list[str]] = {}  # the owner's rows in tables without external_ids
@@ -82,6 +93,12 @@ class Export:
             if rows := self._root_table(name, kind):
                 document[name] = rows
         return document
+
+    def omission_warnings(self) -> Iterator[str]:
+        """Name the related rows that `document` has omitted."""
+        from .omissions import ExportedRows, omission_warnings
+
+        return omission_warnings(ExportedRows(self._rows, self._names, self._exported), self._owner is not None)
 
     def _root_table(self, name: str, kind: Kind) -> Document | list[Document]:
         """Return the rows of a root table, or its only row."""
@@ -204,10 +221,13 @@ class Export:
         :param alike: another row beside it has the same identity.
         """
         if uuid in self._plain_ports and uuid in self._names:
+            self._exported[uuid] = kind
             return self._plain_port(kind, values)
         if is_made_by_program(kind.entity, values):
             return None
         is_theirs = not kind.inline and self._is_theirs(kind, uuid, values)
+        if not is_theirs:
+            self._exported[uuid] = kind
         shown = self._uuid(kind, uuid, alike)
         shown.update(self._options(kind, values, only_identity=is_theirs))
         if not shown and branch and branch.is_single:  # an empty dictionary would remove the row
