@@ -122,7 +122,7 @@ def test_diagram(site: Site) -> None:
     picture = diagram(document, labels="neutron")
     for label in (
         '"edge<br>',
-        '"vlan100"',
+        '"vlan100<br>balances ',
         '"web-1<br>10.0.0.11<br>',
         '"172.24.4.193/24, gateway gw1"',
         '"192.0.2.100/24, gateway hv1"',
