@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: logical_switch
-short_description: Manage switches; start here for ovn-nbctl scripts
+short_description: "Start here for single tables: Manage logical switches"
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows in the C(Logical_Switch) table of the OVN Northbound database.
@@ -16,6 +16,8 @@ description:
     ACLs (M(northbound.ovn.acl)) and load balancers (M(northbound.ovn.load_balancer)).
   - Switch names need not be unique in OVN. If several switches have the same name, the task fails and lists their
     UUIDs. Give one of them as O(uuid).
+  - Each Northbound table has a module like this one, whose options are named after the columns. To define subnets,
+    DHCP, DNS and security groups in one task, use M(northbound.ovn.network) instead.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: network
-short_description: "Start here: Define a whole network"
+short_description: "Start here: Define a network"
 version_added: 1.0.0
 description:
   - Creates a virtual network with subnets, workloads, load balancers and security groups, in one transaction. The
