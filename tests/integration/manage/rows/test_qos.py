@@ -56,7 +56,7 @@ def test_identity_of_rules(bench: Bench) -> None:
     bench.both("ls-add web", "ls-add app")
     rules = [
         RULE,
-        {**RULE, "priority": 101},
+        {**RULE, "priority": 101, "additional": True},
         {**RULE, "match": "ip4"},
         {**RULE, "direction": "to-lport"},
         {**RULE, "switch": "app"},
