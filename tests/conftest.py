@@ -18,6 +18,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.parts import PARTS, select
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, oldest_and_newest, schemas
+from ansible_collections.northbound.ovn.tests.support.resolver import Resolver, replaced_resolver
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 from hypothesis import HealthCheck, settings
@@ -128,3 +129,10 @@ def sb(directory: Path) -> Iterator[Ovsdb]:
 def ca(session_directory: Path) -> CertificateAuthority:
     """Return the CA that the servers and clients of the tests trust."""
     return CertificateAuthority(session_directory)
+
+
+@pytest.fixture
+def resolver() -> Iterator[Resolver]:
+    """The host names that the test's process can resolve."""
+    with replaced_resolver() as replacement:
+        yield replacement

@@ -112,6 +112,12 @@ class ConnectFailed(OvsdbError):
     transient = True
 
 
+class NameNotResolved(ConnectFailed):
+    """The host name in a remote has no address, or the resolver does not respond."""
+
+    code = "name_not_resolved"
+
+
 class TlsFailed(ConnectFailed):
     """The TLS handshake failed, or a TLS file cannot be used."""
 

@@ -19,6 +19,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import InvalidValue, OvsdbError, few, printable
 from .._base.ovsdb.client import Client, Select
+from .._base.ovsdb.remotes import host_name_in
 from .._base.program.daemons import Daemons
 from .._base.untrusted_files import open_file
 from .._deploy.cluster.backup import read_backup, unpack
@@ -324,6 +325,9 @@ def copy_northbound(module: AnsibleModule, paths: Mapping[str, str], remotes: li
         ]
     if not only_leader(params):
         command.append("--no-leader-only")
+    if any(host_name_in(remote) for remote in remotes):  # ovsdb-client would try only one address of each name
+        with closing(Client(NORTHBOUND, remotes, files, params["timeout"], only_leader(params))) as client:
+            remotes = [client.server().numeric]
     command += ["backup", ",".join(remotes), NORTHBOUND]
     # The data does not pass through Python, because it may be large.
     run_tool(module.run_command, ["sh", "-c", 'exec "$@" >"$0"', target, *command])

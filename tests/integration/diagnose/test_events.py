@@ -11,9 +11,11 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.cutting_proxy import Relay
 from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.resolver import Resolver, by_name
 
 Next = Callable[[], Awaitable[dict[str, str]]]
 
@@ -98,6 +100,20 @@ def test_events(sb: Ovsdb) -> None:
         assert (await event())["type"] == "disconnected"
 
     watch({"remotes": sb.remotes, "interval": 1, "patience": 0}, story)
+
+
+def test_host_name(sb: Ovsdb, resolver: Resolver) -> None:
+    """The source keeps running until the name resolves."""
+    sb.ctl("set", "SB_Global", ".", "nb_cfg=1")
+
+    async def story(event: Next) -> None:
+        assert "cannot resolve the host name in tcp:db.test:" in (await event())["message"]
+        late_chassis(sb, "hv1")
+        resolver.hosts["db.test"] = ["127.0.0.1"]
+        assert await event() == {"type": "chassis_late", "chassis": "hv1"}
+
+    with Relay(sb.socket) as relay:
+        watch({"remotes": [by_name(relay.remote, "db.test")], "interval": 1, "patience": 0}, story)
 
 
 @pytest.mark.parametrize(

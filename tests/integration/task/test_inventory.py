@@ -18,6 +18,7 @@ import yaml
 from ansible_collections.northbound.ovn.tests.support.hostile import CORES, Trap, play
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
+from ansible_collections.northbound.ovn.tests.support.resolver import by_name
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
@@ -52,7 +53,10 @@ def _southbound(directory: Path, ca: CertificateAuthority) -> Iterator[Ovsdb]:
 
 
 def options(server: Ovsdb, ca: CertificateAuthority, plugin: str = "chassis") -> dict[str, Any]:
-    """The example of the documentation with the remotes and files of the test. The first remote is dead."""
+    """The example of the documentation with the remotes and files of the test.
+
+    The first remote is dead, and the second has a host name.
+    """
     example = yaml.safe_load(importlib.import_module(f"{PLUGINS}.{plugin}").EXAMPLES)
     identity = ca.identity("operator")
     files = {
@@ -60,7 +64,7 @@ def options(server: Ovsdb, ca: CertificateAuthority, plugin: str = "chassis") ->
         "certificate": str(identity.certificate),
         "ca_cert": str(identity.ca_cert),
     }
-    return {**example, "remotes": [f"ssl:127.0.0.1:{free_port()}", *server.remotes], **files}
+    return {**example, "remotes": [f"ssl:127.0.0.1:{free_port()}", by_name(server.remotes[0], "localhost")], **files}
 
 
 def inventory(

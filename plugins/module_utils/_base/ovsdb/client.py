@@ -14,7 +14,7 @@ import time
 from collections.abc import Callable, Mapping
 from functools import lru_cache
 from itertools import compress
-from typing import Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ..errors import (
     ConnectFailed,
@@ -22,6 +22,7 @@ from ..errors import (
     ConstraintViolation,
     GuardFailed,
     InvalidValue,
+    NameNotResolved,
     NotLeader,
     OvsdbError,
     PermissionDenied,
@@ -33,12 +34,16 @@ from ..errors import (
     reading_from,
 )
 from .connection import Connection, Tls
+from .remotes import Server, host_name_in
 from .schema import Schema
+
+if TYPE_CHECKING:
+    from .resolver import Lookup
 
 REMOTE = re.compile(r"unix:/.+|(tcp|ssl):(\[[0-9A-Fa-f:.%\w]+\]|[^\[\]:\s]+):\d{1,5}")
 RETRY_MIN, RETRY_MAX = 0.05, 1.0  # seconds between two rounds over the remotes
-# Seconds for each of several remotes in the first round; doubled in every further round. Unreachable hosts cost little
-# time, and busy ones get enough.
+# Seconds for each of several servers or lookups in the first round; doubled in every further round. Unreachable hosts
+# cost little time, and busy ones get enough.
 PATIENCE = 0.5
 
 _ERRORS = {
@@ -160,7 +165,8 @@ class Client:
     """A client of a database. It connects when first needed, and reconnects after a failure.
 
     :param database: name of the database, such as `OVN_Northbound`.
-    :param remotes: the servers, tried in random order to distribute the load.
+    :param remotes: the servers, tried in random order to distribute the load. A host name stands for all of its
+        addresses, and is resolved again for each new connection.
     :param tls: the files for `ssl:` remotes.
     :param timeout: seconds from creation until all operations of the client must be finished.
     :param leader_only: only use the leader of a cluster.
@@ -206,6 +212,10 @@ class Client:
         """The schema of the current server."""
         self._connected()
         return self._schema
+
+    def server(self) -> Server:
+        """Return a suitable server, and connect to it if necessary."""
+        return self._connected().server
 
     def close(self) -> None:
         """Close the connection; the next call reconnects."""
@@ -259,23 +269,51 @@ class Client:
         """Try all remotes in rounds until one is suitable, or no retry can help."""
         pause = RETRY_MIN
         patience = PATIENCE
+        lookups: dict[str, Lookup] = {}
         while True:
             errors: list[ConnectFailed] = []
+            is_cut_short = False  # whether a server might have responded with more patience
             for remote in self._remotes:
                 try:
-                    return self._try(remote, patience)
-                except ConnectFailed as e:
+                    servers = self._servers(remote, lookups, patience)
+                except NameNotResolved as e:
                     errors.append(e)
-            retry = any(e.transient for e in errors) and (len(self._remotes) > 1 or isinstance(errors[0], NotLeader))
+                    continue
+                for server in servers:
+                    deadline = self._attempt_deadline(patience, len(self._remotes) * len(servers))
+                    try:
+                        return self._try(server, deadline)
+                    except ConnectFailed as e:
+                        errors.append(e)
+                        is_cut_short |= time.monotonic() >= deadline
+            retry = is_cut_short or any(self._is_worth_a_retry(error) for error in errors)
             if not retry or time.monotonic() + pause > self.deadline:
                 raise _on_central_hosts(combined(self.database, errors), self.database)
             time.sleep(pause)
             pause = min(2 * pause, RETRY_MAX)
             patience *= 2
 
-    def _try(self, remote: str, patience: float) -> Connection:
-        deadline = self.deadline if len(self._remotes) == 1 else min(self.deadline, time.monotonic() + patience)
-        connection = Connection(remote, deadline)
+    def _servers(self, remote: str, lookups: dict[str, Lookup], patience: float) -> list[Server]:
+        """Return the servers of a remote. A slow lookup stays in `lookups`, and continues while others are tried."""
+        if not host_name_in(remote):
+            return [Server(remote)]
+        from .resolver import Lookup
+
+        lookup = lookups.setdefault(remote, Lookup(remote))
+        return lookup.servers(self._attempt_deadline(patience, len(self._remotes)))
+
+    def _attempt_deadline(self, patience: float, candidates: int) -> float:
+        if candidates == 1:
+            return self.deadline
+        return min(self.deadline, time.monotonic() + patience)
+
+    def _is_worth_a_retry(self, error: ConnectFailed) -> bool:
+        """A single remote fails at once, unless its cluster may be electing a leader."""
+        return error.transient and (len(self._remotes) > 1 or isinstance(error, NotLeader))
+
+    def _try(self, server: Server, deadline: float) -> Connection:
+        remote = server.remote
+        connection = Connection(remote, deadline, server.address)
         try:
             self._inspect(connection, deadline)
         except OvsdbError as e:
@@ -285,27 +323,28 @@ class Client:
                 raise
             problem = "does not respond" if isinstance(e, Timeout) else "closes them"
             remedy = "check the server, or use ssl: if it expects TLS" if plain else "check the server"
-            raise ConnectFailed(f"{remote} accepts connections but {problem}", remedy=remedy, remote=remote) from e
+            raise ConnectFailed(f"{server} accepts connections but {problem}", remedy=remedy, remote=remote) from e
         return connection
 
     def _inspect(self, connection: Connection, deadline: float) -> None:
         """Check in `_Server` that this server has the database, is connected to its cluster, and leads if necessary."""
         row = connection.monitor_database(self.database, ("model", "leader", "schema"), deadline)
         remote = connection.remote
+        server = connection.server
         if not row:
             raise _permanent(
-                ConnectFailed(f"{remote} has no database {self.database}", remedy="check the port", remote=remote)
+                ConnectFailed(f"{server} has no database {self.database}", remedy="check the port", remote=remote)
             )
         if not row.get("connected") or not isinstance(row.get("schema"), str):
-            raise NotLeader(f"{remote} is not connected to its cluster", remote=remote)
+            raise NotLeader(f"{server} is not connected to its cluster", remote=remote)
         if self._leader_only and row.get("model") == "clustered" and not row.get("leader"):
             raise NotLeader(
-                f"{remote} is not the leader of its cluster",
+                f"{server} is not the leader of its cluster",
                 remedy="list all members in remotes, or set leader_only to false",
                 remote=remote,
             )
         if self._leader_only and row.get("model") == "relay":
-            raise _permanent(NotLeader(f"{remote} is a relay", remedy="set leader_only to false", remote=remote))
+            raise _permanent(NotLeader(f"{server} is a relay", remedy="set leader_only to false", remote=remote))
         with reading_from(remote):
             self._schema = _parsed(row["schema"])
 
@@ -333,11 +372,14 @@ def combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
     if len(errors) == 1:
         return errors[0]
     reasons = "; ".join(dict.fromkeys(e.message for e in errors))
-    kind = TlsFailed if all(isinstance(e, TlsFailed) for e in errors) else ConnectFailed
+    kind = ConnectFailed
+    for specific in (TlsFailed, NameNotResolved):
+        if all(isinstance(e, specific) for e in errors):
+            kind = specific
     return kind(
         f"no suitable server for {database}: {reasons}",
         option="remotes",
-        remote=",".join(str(e.remote) for e in errors),
+        remote=",".join(dict.fromkeys(str(e.remote) for e in errors)),
         details=reasons,
     )
 

@@ -9,6 +9,7 @@ import contextlib
 import errno
 import json
 import os
+import socket
 import ssl
 import time
 from typing import Any, NamedTuple
@@ -19,6 +20,7 @@ with contextlib.suppress(ImportError):
     from ovs.stream import Stream
 
 from ..errors import ConnectFailed, ConnectionLost, OvsdbError, Timeout, TlsFailed, reading_from
+from .remotes import Server, host_name_in
 from .schema import check_text
 
 CHUNK = 1 << 18  # bytes per read; larger reads are not faster
@@ -140,17 +142,19 @@ class Connection:
 
     :param remote: `unix:PATH`, `tcp:HOST:PORT` or `ssl:HOST:PORT`.
     :param deadline: `time.monotonic()` until which the connection must be established.
-    :raises ConnectFailed: the server refuses connections or is unreachable, or its host is unknown.
+    :param address: the IP address to use if the remote has a host name; see `resolver.py`.
+    :raises ConnectFailed: the server refuses connections or is unreachable.
     :raises TlsFailed: the handshake failed.
     """
 
-    def __init__(self, remote: str, deadline: float) -> None:
+    def __init__(self, remote: str, deadline: float, address: str = "") -> None:
         self.remote = remote
+        self.server = Server(remote, address)
         self._framer = Framer()
         self._inbox: list[Any] = []  # messages received after the last reply
         self._serial = 0
         self._in_cluster = True  # whether the server is connected to its cluster, as it reports
-        error, self._stream = self._open(remote)
+        error, self._stream = self._open()
         try:
             while not error and (error := self._connect()) == errno.EAGAIN:
                 error = 0
@@ -158,7 +162,7 @@ class Connection:
                 self._block(deadline, self._stream.recv_wait)
         except Timeout as e:
             self.close()
-            raise ConnectFailed(f"cannot connect to {remote}: no response in time", remote=remote) from e
+            raise ConnectFailed(f"cannot connect to {self.server}: no response in time", remote=remote) from e
         except OvsdbError:
             self.close()
             raise
@@ -166,16 +170,16 @@ class Connection:
             self.close()
             reason = os.strerror(error)
             raise ConnectFailed(
-                f"cannot connect to {remote}: {reason}", remedy=_REMEDIES.get(error), remote=remote, details=reason
+                f"cannot connect to {self.server}: {reason}", remedy=_REMEDIES.get(error), remote=remote, details=reason
             )
 
-    def _open(self, remote: str) -> tuple[int, Any]:
+    def _open(self) -> tuple[int, Any]:
         try:
-            error, stream = Stream.open(remote)
+            error, stream = Stream.open(self.server.numeric)
         except ssl.SSLError as e:
             raise self._tls_failed(e) from e
-        except (OSError, ValueError) as e:
-            raise ConnectFailed(f"cannot connect to {remote}: {e}", remote=remote, details=str(e)) from e
+        except (OSError, OverflowError, ValueError) as e:
+            raise ConnectFailed(f"cannot connect to {self.server}: {e}", remote=self.remote, details=str(e)) from e
         return error, stream
 
     # The TLS stream of the ovs library reports failures as an errno with another meaning. Where the reason matters,
@@ -185,14 +189,25 @@ class Connection:
         try:
             error = int(Stream.connect(self._stream))
             if not error and isinstance(self._stream.socket, ssl.SSLSocket):
+                if self.server.address and not self._stream.socket.server_hostname:
+                    self._indicate_server_name()
                 self._stream.socket.do_handshake()
         except ssl.SSLWantReadError:
             return errno.EAGAIN
         except ssl.SSLError as e:
             raise self._tls_failed(e) from e
         except OSError as e:
-            raise ConnectFailed(f"cannot connect to {self.remote}: {e}", remote=self.remote, details=str(e)) from e
+            raise ConnectFailed(f"cannot connect to {self.server}: {e}", remote=self.remote, details=str(e)) from e
         return error
+
+    def _indicate_server_name(self) -> None:
+        """Send the host name in the handshake (SNI), as ovn-nbctl does. The library's TLS settings stay in effect."""
+        context = self._stream.socket.context
+        plain = socket.socket(fileno=self._stream.socket.detach())
+        plain.setblocking(False)
+        self._stream.socket = context.wrap_socket(
+            plain, server_hostname=host_name_in(self.remote), do_handshake_on_connect=False
+        )
 
     def _read(self) -> tuple[int, bytes]:
         if not isinstance(self._stream.socket, ssl.SSLSocket):
@@ -214,7 +229,7 @@ class Connection:
                 "server's certificate"
             )
         return TlsFailed(
-            f"TLS with {self.remote} failed: {error}", remedy=remedy, remote=self.remote, details=str(error)
+            f"TLS with {self.server} failed: {error}", remedy=remedy, remote=self.remote, details=str(error)
         )
 
     def close(self) -> None:

@@ -12,9 +12,11 @@ from collections.abc import Sequence
 from contextlib import closing
 from typing import NamedTuple
 
-from ..errors import ConnectFailed, NotLeader, OvsdbError
+from ..errors import ConnectFailed, NameNotResolved, NotLeader, OvsdbError
 from .client import combined
 from .connection import Connection
+from .remotes import Server
+from .resolver import servers_of
 
 PATIENCE = 2  # seconds for a member with a quorum, if one without has answered
 
@@ -25,7 +27,7 @@ class Member(NamedTuple):
     :param changes: the number of its last change.
     """
 
-    remote: str
+    server: Server
     has_quorum: bool
     is_leader: bool
     changes: int
@@ -39,7 +41,8 @@ class Poll:
 
     def __init__(self, database: str, remotes: Sequence[str], deadline: float) -> None:
         self._database = database
-        self._remotes = remotes
+        self._expected = len(remotes)  # answers; it grows before the addresses of a host name are asked
+        self._lock = threading.Lock()
         self._deadline = deadline
         self._patience = min(time.monotonic() + PATIENCE, deadline)
         self._answers: queue.SimpleQueue[Member | ConnectFailed] = queue.SimpleQueue()
@@ -47,11 +50,24 @@ class Poll:
             threading.Thread(target=self._collect, args=(remote,), daemon=True).start()
 
     def _collect(self, remote: str) -> None:
-        self._answers.put(self._ask(remote))
-
-    def _ask(self, remote: str) -> Member | ConnectFailed:
         try:
-            with closing(Connection(remote, self._deadline)) as connection:
+            first, *others = servers_of(remote, self._deadline)
+        except NameNotResolved as e:
+            self._answers.put(e)
+            return
+        with self._lock:
+            self._expected += len(others)
+        for server in others:
+            threading.Thread(target=self._collect_from, args=(server,), daemon=True).start()
+        self._collect_from(first)
+
+    def _collect_from(self, server: Server) -> None:
+        self._answers.put(self._ask(server))
+
+    def _ask(self, server: Server) -> Member | ConnectFailed:
+        remote = server.remote
+        try:
+            with closing(Connection(remote, self._deadline, server.address)) as connection:
                 row = connection.monitor_database(
                     self._database, ("model", "leader", "schema", "index"), self._deadline
                 )
@@ -59,13 +75,13 @@ class Poll:
             return e if isinstance(e, ConnectFailed) else ConnectFailed(e.message, remote=remote)
         if not isinstance(row.get("schema"), str):
             return NotLeader(
-                f"{remote} has no data of {self._database}",
+                f"{server} has no data of {self._database}",
                 remedy="check the port, and whether it has joined its cluster",
                 remote=remote,
             )
         index = row.get("index")
         return Member(
-            remote, bool(row.get("connected")), bool(row.get("leader")), index if isinstance(index, int) else 0
+            server, bool(row.get("connected")), bool(row.get("leader")), index if isinstance(index, int) else 0
         )
 
     def best(self, leader_only: bool) -> Member:
@@ -76,7 +92,7 @@ class Poll:
         """
         members: list[Member] = []
         errors: list[ConnectFailed] = []
-        for _remote in self._remotes:
+        while len(members) + len(errors) < self._expected:
             if members:
                 seconds = max(self._patience - time.monotonic(), 0)
             else:

@@ -14,6 +14,7 @@ from ..errors import GuardFailed
 from .cache import RowCache
 from .changes import Changes, Operation, Values, selected_uuid, uuids_in
 from .client import Client, Select
+from .remotes import Server
 from .removals import Removals
 from .schema import Schema, SchemaColumn
 from .wire import matches, wire_of, with_uuids
@@ -44,6 +45,10 @@ class StagedClient(Client):
     def remote(self) -> str | None:
         """The current server."""
         return self._client.remote
+
+    def server(self) -> Server:
+        """Return the server of the other client."""
+        return self._client.server()
 
     @property
     def schema(self) -> Schema:

@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import os
 import re
+import time
 from typing import Any
 
-from ..._base.errors import InvalidValue
+from ..._base.errors import InvalidValue, NameNotResolved
+from ..._base.ovsdb.remotes import host_name_in
 from ..._base.program.run import Run
 from ..ovs import liveness
 from .member import (
@@ -77,13 +79,33 @@ def gather(run: Run, db: Database, params: dict[str, Any]) -> dict[str, dict[str
             ("error", "connected", "leader", "cid", "sid", "index", "schema_version")
         )
         try:
-            answer = ask_server(run, remote, db.name, params["timeout"], tls)
+            target, answer = _ask_any_address(run, remote, db.name, params["timeout"], tls)
             member.update((key, answer[key]) for key in ("connected", "leader", "cid", "sid", "index"))
-            member["schema_version"] = served_schema(run, remote, db.name, params["timeout"], tls)["version"]
-        except ClusterError as error:
+            member["schema_version"] = served_schema(run, target, db.name, params["timeout"], tls)["version"]
+        except (ClusterError, NameNotResolved) as error:
             member["error"] = str(error)
         members[remote] = member
     return members
+
+
+def _ask_any_address(run: Run, remote: str, name: str, timeout: int, tls: list[str]) -> tuple[str, dict[str, Any]]:
+    """Return the remote at which a member responds, and its state. ovsdb-client tries only one address of a name."""
+    if not host_name_in(remote):
+        return remote, ask_server(run, remote, name, timeout, tls)
+    from ..._base.ovsdb.resolver import servers_of
+
+    deadline = time.monotonic() + timeout
+    targets = [server.numeric for server in servers_of(remote, deadline)]
+    if remote.startswith("ssl:"):
+        targets.insert(0, remote)  # a proxy can need the name in the handshake (SNI)
+    reasons = []
+    for tried, target in enumerate(targets):
+        share = (deadline - time.monotonic()) / (len(targets) - tried)
+        try:
+            return target, ask_server(run, target, name, max(round(share), 1), tls)
+        except ClusterError as error:
+            reasons.append(str(error))
+    raise ClusterError("; ".join(reasons))
 
 
 def describe_server(run: Run, params: dict[str, Any]) -> dict[str, Any]:

@@ -6,15 +6,18 @@
 from __future__ import annotations
 
 import json
-import socket
+import time
 from collections.abc import Iterator
 from typing import Optional
 
-from ..._base.addresses import split_remote
-from ..._base.errors import few
+from ..._base.addresses import split_remote, version_of_text
+from ..._base.errors import NameNotResolved, few
+from ..._base.ovsdb.resolver import servers_of
 from ..._base.program.run import Run
 from ..._ovn.fault import Code, Fault, Stops
 from ..ovs.controller_status import RESTORE_WAIT, RESTORE_WAIT_MARK, LocalStatus, southbound_remotes
+
+_LOOKUP = 2  # seconds for each host name
 
 
 def check(run: Run, local: LocalStatus) -> Iterator[Fault]:
@@ -57,12 +60,13 @@ def _outgoing_device(run: Run, remote: str) -> Optional[str]:
     """Return the device of the route to a server; `None` if the server is on this host, or has no route."""
     if not remote.startswith(("tcp:", "ssl:")):
         return None
-    name, _port = split_remote(remote)
     try:
-        _family, _type, _protocol, _name, endpoint = socket.getaddrinfo(name, None)[0]
-    except (OSError, ValueError):
+        servers = servers_of(remote, time.monotonic() + _LOOKUP)
+    except NameNotResolved:
         return None
-    code, output, _error = run(["ip", "-json", "route", "get", endpoint[0]])
+    addresses = [split_remote(server.numeric)[0] for server in servers]
+    address = min(addresses, key=version_of_text)  # ovn-controller uses IPv6 only if a name has no IPv4 address
+    code, output, _error = run(["ip", "-json", "route", "get", address])
     if code:
         return None
     route = json.loads(output)[0]

@@ -14,6 +14,9 @@ import time
 from collections.abc import Iterable
 
 from ..._base.addresses import split_remote
+from ..._base.errors import NameNotResolved
+from ..._base.ovsdb.remotes import Server, host_name_in
+from ..._base.ovsdb.resolver import servers_of
 from .files import Files, certificates, fingerprint
 
 # A server refuses a certificate only after the handshake, so its first reply shows that it accepted the certificate.
@@ -29,17 +32,38 @@ class HandshakeRefused(Exception):
 def served_fingerprint(files: Files, endpoint: str, timeout: float) -> str:
     """The SHA-256 fingerprint of the certificate that a server presents, after it has accepted this host's certificate.
 
-    :raises OSError: the server is unreachable.
+    The addresses of a host name share the timeout, and the first one that accepts the certificate counts.
+
+    :raises OSError: the server is unreachable, or its name does not resolve.
     :raises HandshakeRefused: the TLS connection failed.
     """
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False  # OVN's daemons check the CA of a certificate, not its names
     context.load_verify_locations(files.ca_cert)
     context.load_cert_chain(files.certificate, files.private_key)
-    host, port = split_remote(endpoint)
+    deadline = time.monotonic() + timeout
+    try:
+        servers = servers_of(endpoint, deadline)
+    except NameNotResolved as error:
+        raise OSError(error.message) from error
+    refusals: list[Exception] = []
+    failures: list[Exception] = []
+    for tried, server in enumerate(servers):
+        share = max(deadline - time.monotonic(), PAUSE) / (len(servers) - tried)
+        try:
+            return _handshake(context, server, share)
+        except HandshakeRefused as error:
+            refusals.append(error)
+        except OSError as error:
+            failures.append(error)
+    raise (refusals or failures)[0]
+
+
+def _handshake(context: ssl.SSLContext, server: Server, timeout: float) -> str:
+    host, port = split_remote(server.numeric)
     with socket.create_connection((host, int(port)), timeout) as plain:
         try:
-            with context.wrap_socket(plain) as secure:
+            with context.wrap_socket(plain, server_hostname=host_name_in(server.remote) or None) as secure:
                 secure.sendall(_ECHO)
                 if not secure.recv(1):
                     raise HandshakeRefused("the server closed the connection")

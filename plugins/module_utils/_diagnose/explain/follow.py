@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import Optional
 
 from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.remotes import Server
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.graph.ports import Network, Row
 from ..._ovn.southbound.chassis import chassis_info
@@ -283,6 +284,10 @@ class _WithMacBinding(Client):
     def remote(self) -> Optional[str]:
         """The current server."""
         return self._southbound.remote
+
+    def server(self) -> Server:
+        """Return the server of the other client."""
+        return self._southbound.server()
 
     @property
     def schema(self) -> Schema:

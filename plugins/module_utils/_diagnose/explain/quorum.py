@@ -38,12 +38,12 @@ def readable(
     without_quorum = {}
     for name, member in members.items():
         if not member.has_quorum:
-            without_quorum[name] = member.remote
+            without_quorum[name] = str(member.server)
             folder = stack.enter_context(closing(Shell(run, "ovn-view"))).folder
-            view = stack.enter_context(CorrectingProxy(member.remote, folder, None, deadlines[name]))
+            view = stack.enter_context(CorrectingProxy(member.server, folder, None, deadlines[name]))
             chosen[name] = [view.remote]
         elif member.is_leader or not leader_only:
-            chosen[name] = [member.remote]
+            chosen[name] = [member.server.remote]
 
     if without_quorum:
         return chosen, [_no_quorum(without_quorum, remotes)]

@@ -10,12 +10,13 @@ import re
 import shutil
 import socket
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Optional
 
 from ..._base.errors import ConnectionLost, InvalidValue, OvsdbError, Timeout
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.connection import Connection, Tls
+from ..._base.ovsdb.remotes import host_name_in
 from ..._base.program.run import Run
 from ..._base.program.shell import PIDFILE, Shell
 from ..._base.untrusted_files import open_file
@@ -146,12 +147,18 @@ class Program:
         tracking = [f"--ct={state}" for state in [*states, *[states[-1]] * repeat]]
         return [
             self.path,
-            *(server or self._server).arguments(),
+            *(server or self._resolved_server()).arguments(),
             "--no-friendly-names",
             *tracking,
             f"--select-id={member}",
             flow,
         ]
+
+    def _resolved_server(self) -> TracedServer:
+        """Replace host names with the address that the module uses. ovn-trace would try only one address of each."""
+        if not any(host_name_in(remote) for remote in self._server.remotes):
+            return self._server
+        return replace(self._server, remotes=(self._southbound.server().numeric,))
 
     def run(self, command: list[str]) -> tuple[str, list[str]]:
         """Return the output of ovn-trace, and its warnings about flows that it cannot parse.

@@ -14,6 +14,7 @@ from typing import Any, Optional
 
 from ..._base.errors import ConnectionLost, OvsdbError
 from ..._base.ovsdb.connection import CHUNK, Connection, Framer
+from ..._base.ovsdb.remotes import Server
 
 Tables = dict[str, dict[str, dict[str, Any]]]  # the columns of each row (in wire format) by table and uuid
 
@@ -23,16 +24,18 @@ class CorrectingProxy:
 
     Clients accept the server even if it has no quorum.
 
-    :param remote: the server.
+    :param server: the server that has the database.
     :param folder: the directory for the socket.
     :param correct: changes the rows in place, unless it is `None`.
     :param deadline: `time.monotonic()` until which ovn-trace must have read the database.
     """
 
-    def __init__(self, remote: str, folder: str, correct: Optional[Callable[[Tables], None]], deadline: float) -> None:
+    def __init__(
+        self, server: Server, folder: str, correct: Optional[Callable[[Tables], None]], deadline: float
+    ) -> None:
         self._correct = correct
         self._deadline = deadline
-        self._server = remote
+        self._server = server
         path = f"{folder}/sb"
         self.remote = f"unix:{path}"
         self._listener = socket.socket(socket.AF_UNIX)
@@ -58,7 +61,7 @@ class CorrectingProxy:
     def _connect(self, client: socket.socket) -> None:
         with client, contextlib.suppress(OSError, OvsdbError):
             # not earlier: a server disconnects clients that wait for ovn-trace to start
-            server = Connection(self._server, self._deadline)
+            server = Connection(self._server.remote, self._deadline, self._server.address)
             with contextlib.closing(server):
                 self._forward(client, server)
 

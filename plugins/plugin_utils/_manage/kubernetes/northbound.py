@@ -48,7 +48,7 @@ class LockedNorthbound(Client):
 
     def _inspect(self, connection: Connection, deadline: float) -> None:
         super()._inspect(connection, deadline)
-        connection.call("steal" if connection.remote == self._local else "lock", [_LOCK], deadline)
+        connection.call("steal" if connection.server.numeric == self._local else "lock", [_LOCK], deadline)
 
     def transact(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
         return super().transact([{"op": "assert", "lock": _LOCK}, *operations])[1:]

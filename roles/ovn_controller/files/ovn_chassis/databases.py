@@ -40,25 +40,73 @@ def tls_context(private_key: str, certificate: str, ca_cert: str, _changed: tupl
     return context
 
 
-def open_socket(remote: str, seconds: float, tls: Sequence[str]) -> socket.socket:
-    """Connect to a remote. `tls` has the files of the private key, the certificate and the CA."""
-    kind, _colon, address = remote.partition(":")
+def host_and_port(remote: str) -> tuple[str, int]:
+    """Return the host, without brackets, and the port of a TCP or TLS remote."""
+    endpoint = remote.partition(":")[2]
+    host, _colon, port = endpoint.rpartition(":")
+    if not host or not port.isdigit():
+        host, port = endpoint, "6640"  # as in Open vSwitch
+    return host.strip("[]"), int(port)
+
+
+def host_name_in(remote: str) -> str:
+    """Return the host name in a remote; empty for an IP address or a Unix socket."""
+    if remote.startswith("unix:"):
+        return ""
+    host, _port = host_and_port(remote)
+    if ":" in host or not host.strip("0123456789."):
+        return ""
+    return host
+
+
+class Lookup:
+    """The lookup of a host name, which starts at once. It runs in a thread, because `getaddrinfo` has no timeout."""
+
+    def __init__(self, name: str) -> None:
+        import threading  # only host names need it
+
+        self._name = name
+        self._addresses: list[str] = []
+        self._reason = "no response from the resolver in time"
+        self.thread = threading.Thread(target=self._resolve, daemon=True)
+        self.thread.start()
+
+    def _resolve(self) -> None:
+        try:
+            entries = socket.getaddrinfo(self._name.encode(), None, type=socket.SOCK_STREAM)
+        except OSError as error:
+            self._reason = error.strerror or str(error)
+        else:
+            self._addresses = list(dict.fromkeys(str(endpoint[0]) for *_kind, endpoint in entries))
+
+    def addresses(self) -> list[str]:
+        """Return the addresses, or raise OSError if there are none yet."""
+        if not self._addresses:
+            raise OSError(f"cannot resolve {self._name}: {self._reason}")
+        return self._addresses
+
+
+def open_socket(remote: str, seconds: float, tls: Sequence[str], address: str = "") -> socket.socket:
+    """Connect to a remote, at `address` if it has a host name.
+
+    `tls` has the files of the private key, the certificate and the CA.
+    """
+    kind, _colon, path = remote.partition(":")
     with contextlib.ExitStack() as opened:
         if kind == "unix":
             stream = opened.enter_context(socket.socket(socket.AF_UNIX))
             stream.settimeout(seconds)
-            stream.connect(address)
+            stream.connect(path)
         else:
-            host, _colon, port = address.rpartition(":")
-            if not host or not port.isdigit():
-                host, port = address, "6640"  # as in Open vSwitch
+            host, port = host_and_port(remote)
             # A server ignores connections when too many arrive at once, and the kernel would repeat them ever more
             # slowly. Bytes save the import of a codec.
-            stream = opened.enter_context(socket.create_connection((host.strip("[]").encode(), int(port)), GREETING))  # type: ignore[arg-type]
+            stream = opened.enter_context(socket.create_connection(((address or host).encode(), port), GREETING))  # type: ignore[arg-type]
             stream.settimeout(seconds)
             stream.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         if kind == "ssl":
-            stream = tls_context(*tls, tuple(os.stat(file).st_ctime_ns for file in tls)).wrap_socket(stream)
+            context = tls_context(*tls, tuple(os.stat(file).st_ctime_ns for file in tls))
+            stream = context.wrap_socket(stream, server_hostname=host.encode() if address else None)
         opened.pop_all()
     return stream
 
@@ -69,9 +117,9 @@ class Connection:
     Its methods raise OSError if the server fails or stays silent. `updates` collects what a monitor sends.
     """
 
-    def __init__(self, remote: str, seconds: float, tls: Sequence[str] = ()) -> None:
+    def __init__(self, remote: str, seconds: float, tls: Sequence[str] = (), address: str = "") -> None:
         self.updates: list[Row] = []
-        self._stream = open_socket(remote, seconds, tls)
+        self._stream = open_socket(remote, seconds, tls, address)
         self._received = b""
 
     def close(self) -> None:
@@ -140,6 +188,7 @@ class Database:
         self._remotes = shuffled(remotes)
         self._tls = tls
         self._seconds = seconds
+        self._lookups: dict[str, Lookup] = {}  # a slow lookup continues while other servers are tried
 
     def close(self) -> None:
         """Close the connection. The next request opens another one."""
@@ -171,9 +220,29 @@ class Database:
             time.sleep(os.urandom(1)[0] / 512)  # up to 0.5 s; no event tells when a server accepts connections again
 
     def _connect(self, remote: str, seconds: float) -> Connection:
+        """Connect to a remote. Each address of a host name gets `seconds`."""
+        name = host_name_in(remote)
+        if not name:
+            return self._connect_to_server(remote, seconds)
+        reasons = []
+        for address in self._resolve(name, seconds):
+            try:
+                return self._connect_to_server(remote, seconds, address)
+            except OSError as error:
+                reasons.append(f"{error.strerror or error} at {address}")
+        raise ConnectionError(", ".join(reasons))
+
+    def _resolve(self, name: str, seconds: float) -> list[str]:
+        lookup = self._lookups.pop(name, None) or Lookup(name)
+        lookup.thread.join(seconds)
+        if lookup.thread.is_alive():
+            self._lookups[name] = lookup
+        return lookup.addresses()
+
+    def _connect_to_server(self, remote: str, seconds: float, address: str = "") -> Connection:
         """Connect to a server. One that has lost its cluster still responds, with old data."""
         with contextlib.ExitStack() as opened:
-            connection = opened.enter_context(contextlib.closing(Connection(remote, seconds, self._tls)))
+            connection = opened.enter_context(contextlib.closing(Connection(remote, seconds, self._tls, address)))
             question = {
                 "op": "select",
                 "table": "Database",

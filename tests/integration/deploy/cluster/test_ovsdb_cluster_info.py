@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.database_host import DB, D
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program, schemas
+from ansible_collections.northbound.ovn.tests.support.resolver import Resolver, by_name
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
@@ -200,6 +201,19 @@ def test_members_over_tls(directory: Path, ca: CertificateAuthority) -> None:
         assert run_module("ovsdb_cluster_info", args)["members"][server.remotes[0]]["error"]
     finally:
         server.stop()
+
+
+def test_members_with_host_names(directory: Path, resolver: Resolver) -> None:
+    server = Ovsdb(directory, SCHEMA, port=free_port())
+    resolver.hosts["localhost"] = ["127.0.0.2", "::1", "127.0.0.1"]
+    named, unknown = by_name(server.remotes[0], "localhost"), "tcp:unknown.test:6641"
+    args = {"database": DB, "run_directory": str(directory), "remotes": [unknown, named]}
+    try:
+        members = run_module("ovsdb_cluster_info", args)["members"]
+    finally:
+        server.stop()
+    assert members[named]["connected"] is True
+    assert f"cannot resolve the host name in {unknown}" in members[unknown]["error"]
 
 
 @pytest.mark.slow

@@ -21,7 +21,7 @@ def test_host_without_a_server(tmp_path: Path) -> None:
 
 def test_user_without_permission(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(connection.Connection, "_connect", lambda _self: errno.EACCES)  # root may open every socket
-    monkeypatch.setattr(connection.Connection, "_open", lambda _self, _remote: (0, None))
+    monkeypatch.setattr(connection.Connection, "_open", lambda _self: (0, None))
     monkeypatch.setattr(connection.Connection, "close", lambda _self: None)
     with pytest.raises(ConnectFailed, match=r"Permission denied; run the task as root \(become: true\)"):
         connection.Connection(f"unix:{tmp_path}/nb.sock", time.monotonic() + 5)
