@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 name: remotes
-short_description: "Internal: OVSDB remotes for IP addresses"
+short_description: "Internal: OVSDB remotes for addresses"
 version_added: 1.0.0
 description:
   - Combines addresses and ports into connection methods, in the format of OVN's daemons and tools. IPv6 addresses get
@@ -15,7 +15,7 @@ author: The northbound.ovn authors (@northbound-ovn)
 positional: _input, port
 options:
   _input:
-    description: IP addresses, with or without brackets.
+    description: IP addresses, with or without brackets. Host names are accepted unless O(passive) is set.
     type: list
     elements: str
     required: true

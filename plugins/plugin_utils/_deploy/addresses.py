@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import ipaddress
+import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -14,6 +15,18 @@ from jinja2 import UndefinedError
 
 # Other hosts connect to the hosts of these groups.
 SERVER_GROUPS = ("ovn_central", "ovn_interconnect", "ovn_sb_relay")
+# The last label is not a number, so a mistyped IPv4 address does not match.
+_HOST_NAME = re.compile(r"(\w[\w-]*\.)*(?!\d+\.?$)\w[\w-]*\.?")
+
+
+def is_host_name(value: Any) -> bool:
+    """Return whether a value has the form of a host name, as opposed to an address or a network."""
+    return isinstance(value, str) and bool(_HOST_NAME.fullmatch(value))
+
+
+def address_needed(variable: str, name: str, purpose: str) -> str:
+    """Return the message for a host name in a variable that takes only IP addresses."""
+    return f"{variable}: {name} is a host name, but the role needs an IP address for {purpose}. Write the IP address."
 
 
 def default_address(variables: Mapping[str, Any]) -> str:
@@ -80,15 +93,18 @@ def remotes(addresses: Iterable[str], port: int | list[int], tls: bool = True, p
     ports = port if isinstance(port, list) else [port]
     methods = []
     for number in ports:
-        methods += [_remote(str(address), int(number), tls, passive) for address in addresses]
+        methods += [_remote(address, int(number), tls, passive) for address in addresses]
     return methods
 
 
-def _remote(address: str, port: int, tls: bool, passive: bool) -> str:
-    try:
-        host = ipaddress.ip_address(address.strip("[]"))
-    except ValueError as error:
-        raise InvalidValue(f"northbound.ovn.remotes: {address!r} is not a valid IPv4 or IPv6 address.") from error
+def _remote(address: Any, port: int, tls: bool, passive: bool) -> str:
     method = ("p" if passive else "") + ("ssl" if tls else "tcp")
+    if is_host_name(address) and not passive:
+        return f"{method}:{address}:{port}"
+    try:
+        host = ipaddress.ip_address(str(address).strip("[]"))
+    except ValueError as error:
+        expected = "IPv4 or IPv6 address" if passive else "IP address or host name"
+        raise InvalidValue(f"northbound.ovn.remotes: {str(address)!r} is not a valid {expected}.") from error
     text = f"[{host}]" if host.version == 6 else str(host)
     return f"{method}:{port}:{text}" if passive else f"{method}:{text}:{port}"

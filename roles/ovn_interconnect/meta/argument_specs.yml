@@ -21,7 +21,7 @@ argument_specs:
         default: present
       ovn_interconnect_addresses:
         description:
-          - Addresses of the interconnection databases. Defaults to the addresses of the hosts in the C(ovn_interconnect) group.
+          - IP addresses or host names of the interconnection databases. Defaults to the addresses of the hosts in the C(ovn_interconnect) group.
           - Define that group in only one site's inventory, and set this variable in the other sites.
         type: list
         elements: str

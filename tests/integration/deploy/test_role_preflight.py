@@ -69,6 +69,13 @@ def test_invalid_address_replaces_no_certificate(directory: Path, address: str, 
 
 
 @pytest.mark.slow
+def test_host_name_for_a_database_server(directory: Path) -> None:
+    output = run_role(directory, "ovn_databases", hosts="h1", ovn_address="h1.example.net")
+    assert "ovn_address: h1.example.net is a host name, but the role needs an IP address" in output
+    assert "No database was changed" in output
+
+
+@pytest.mark.slow
 def test_no_second_authority_beside_other_hosts(directory: Path) -> None:
     """The hosts share their files here. A directory exists, but is not a certificate of h1."""
     (directory / "h1/certificate.pem").mkdir(parents=True)

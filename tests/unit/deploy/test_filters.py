@@ -20,6 +20,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses i
         (["192.0.2.1"], {"tls": False}, ["tcp:192.0.2.1:6641"]),
         (["2001:db8::1"], {"passive": True}, ["pssl:6641:[2001:db8::1]"]),
         (["192.0.2.1"], {"passive": True, "tls": False}, ["ptcp:6641:192.0.2.1"]),
+        (["c1.example.net", "c2"], {}, ["ssl:c1.example.net:6641", "ssl:c2:6641"]),
         ([], {}, []),
         (
             ["192.0.2.1", "192.0.2.2"],
@@ -32,10 +33,17 @@ def test_remotes(addresses: list[str], options: dict[str, Any], expected: list[s
     assert remotes(addresses, **{"port": 6641, **options}) == expected
 
 
-@pytest.mark.parametrize("addresses", ["192.0.2.1", ["c1.example.net"], ["192.0.2.1:6641"], [None]])
+@pytest.mark.parametrize(
+    "addresses", ["192.0.2.1", ["192.0.2.300"], ["192.0.2.0/24"], ["c1,c2"], [""], ["192.0.2.1:6641"], [None]]
+)
 def test_invalid_addresses(addresses: Any) -> None:
     with pytest.raises(InvalidValue, match=r"northbound\.ovn\.remotes"):
         remotes(addresses, 6641)
+
+
+def test_listener_needs_an_address() -> None:
+    with pytest.raises(InvalidValue, match="'c1' is not a valid IPv4 or IPv6 address"):
+        remotes(["c1"], 6641, passive=True)
 
 
 def test_host_addresses() -> None:

@@ -110,7 +110,10 @@ def _checked_addresses(variable: str, given: list[str], available: Mapping[str, 
     try:
         addresses = [str(ipaddress.ip_address(address)) for address in given]
     except ValueError as e:
-        raise _Problem(f"ovn_controller_encap_ips: {e}. Write an address without prefix length and brackets.") from e
+        raise _Problem(
+            f"{variable}: {e}. A tunnel endpoint cannot be a host name. "
+            "Write an IP address without prefix length and brackets."
+        ) from e
     for address in addresses:
         if address not in available:
             raise _Problem(

@@ -10,8 +10,14 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from itertools import chain
 from typing import Any, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.problems import inventory_problems
-from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import host_addresses, remotes
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import (
+    address_needed,
+    host_addresses,
+    is_host_name,
+    remotes,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.deploy import plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.members import (
     prepare,
@@ -39,6 +45,9 @@ def raft_addresses(
 ) -> dict[str, dict[str, str]]:
     """The Raft address of each host, by database."""
     addresses = host_addresses(hosts, hostvars)
+    for host, address in zip(hosts, addresses):
+        if is_host_name(address):
+            raise InvalidValue(address_needed(f"ovn_address of {host}", address, "the Raft member"))
     return {
         database["name"]: dict(zip(hosts, remotes(addresses, database["raft_port"], tls))) for database in databases
     }

@@ -9,8 +9,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.rules import merged
-from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import default_address
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import (
+    address_needed,
+    default_address,
+    is_host_name,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import GROUPS
 
@@ -56,6 +61,8 @@ def firewall_rules(
         group_addresses: set[str] = set()
         for host in groups.get(group) or []:
             addresses = _addresses(hostvars[host], name == "chassis")
+            if addresses and is_host_name(addresses[0]):
+                raise InvalidValue(address_needed(f"ovn_address of {host}", addresses[0], "firewall rules"))
             group_addresses.update(addresses)
             if not addresses:
                 unknown.add(host)

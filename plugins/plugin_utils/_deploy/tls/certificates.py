@@ -13,7 +13,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.rotation import plan
-from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import host_addresses, remotes
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import (
+    address_needed,
+    host_addresses,
+    is_host_name,
+    remotes,
+)
 
 _RELAY_PORT = 6652
 _NAME_KINDS = ("DNS", "IP", "URI", "email")
@@ -23,6 +28,9 @@ _DECISIVE = re.compile(r"(__ovn|ovn_(pki|tls|ipsec|vtep))_|ovn_system_id$|invent
 
 
 def _address(facts: Mapping[str, Any], text: str) -> Iterator[str]:
+    if is_host_name(text):
+        yield address_needed("ovn_address", text, "the certificate")
+        return
     try:
         address = ipaddress.ip_address(text)
     except ValueError:

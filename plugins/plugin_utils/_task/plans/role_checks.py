@@ -13,6 +13,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.ho
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.key_paths import misplaced_secrets
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play, TaskSettings
 
+from .role_addresses import misplaced_host_names
 from .role_groups import children_lines, how_to_join, outside_warning
 from .role_variables import variables_outside_inventory
 
@@ -62,7 +63,8 @@ def role_checks(play: Play, role: str, complaints: str = "", group: str = "") ->
     needs = ROLES[role]
     if group:
         needs = needs._replace(groups=[group])
-    refusals = misplaced_secrets(_readable_settings(play))
+    settings = _readable_settings(play)
+    refusals = misplaced_secrets(settings)
     refusals += _wrong_strategy(role, needs, play)
     refusals += variables_outside_inventory(role, play)
     warnings: list[str] = []
@@ -70,6 +72,7 @@ def role_checks(play: Play, role: str, complaints: str = "", group: str = "") ->
     is_leaving = play.settings.get(f"{role}_state") == "absent"
     if not is_leaving:
         refusals += _missing_central(role, needs, play)
+        refusals += misplaced_host_names(role, play, settings)
     if needs.groups and not play.is_in(*needs.groups):
         if needs.refuses_others:
             refusals.append(f"{play.host} is not in the {needs.groups[0]} group. {how_to_join(play, needs.groups[0])}")

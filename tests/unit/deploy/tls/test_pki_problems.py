@@ -40,6 +40,7 @@ def test_valid_settings(address: str) -> None:
             ("ovn_address: no interface", "192.0.2.99 (it has 192.0.2.21, 2001:db8::21)", "Correct the inventory"),
         ),
         ({"address": "192.0.2.300"}, ("ovn_address: '192.0.2.300' is not a valid IP address",)),
+        ({"address": "h1.example.net"}, ("ovn_address: h1.example.net is a host name",)),
         ({"address": "192.0.2.21/24"}, ("ovn_address: '192.0.2.21/24'", "without prefix length")),
         ({"ca_host": "c9", "ca_host_exists": False}, ("ovn_pki_ca_host", "'c9'", "ovn_central")),
         ({"common_name": "h" * 65}, ("ovn_pki_common_name", "between 1 and 64")),
