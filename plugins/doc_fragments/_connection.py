@@ -43,6 +43,7 @@ options:
     description:
       - Addresses of the Northbound database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6
         addresses in brackets.
+      - V(HOST) is an IP address or a host name. Every address of a name is tried.
       - List all members of a cluster. The module tries them in random order until it finds a usable one.
       - If not given, the environment variable E(OVN_NB_DB) is used (comma-separated), as with C(ovn-nbctl).
     type: list
@@ -62,6 +63,7 @@ options:
     description:
       - Addresses of the Southbound database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6
         addresses in brackets.
+      - V(HOST) is an IP address or a host name. Every address of a name is tried.
       - List all members of a cluster, or relays. The module tries them in random order until it finds a usable one.
       - If not given, the environment variable E(OVN_SB_DB) is used (comma-separated), as with C(ovn-sbctl).
     type: list
@@ -224,6 +226,7 @@ options:
     description:
       - Addresses of the Interconnection Northbound database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT).
         Write IPv6 addresses in brackets.
+      - V(HOST) is an IP address or a host name. Every address of a name is tried.
       - List all members of a cluster. The module tries them in random order until it finds a usable one.
       - If not given, the environment variable E(OVN_IC_NB_DB) is used (comma-separated), as with C(ovn-ic-nbctl).
     type: list
@@ -253,6 +256,7 @@ options:
     description:
       - Addresses of the database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6 addresses in
         brackets.
+      - V(HOST) is an IP address or a host name. Every address of a name is tried.
       - List all members of a cluster. The module tries them in random order until it finds a usable one.
       - If not given, the environment variable E(OVN_NB_DB) is used (comma-separated). If the variable is not set
         either, the default is V(unix:/var/run/ovn/ovnnb_db.sock).
@@ -279,6 +283,7 @@ options:
     description:
       - Addresses of the database, as V(unix:/PATH), V(tcp:HOST:PORT) or V(ssl:HOST:PORT). Write IPv6 addresses in
         brackets.
+      - V(HOST) is an IP address or a host name. Every address of a name is tried.
       - List all members of a cluster. The module tries them in random order until it finds a usable one.
       - If not given, the module reads a comma-separated list from E(OVN_NB_DB), E(OVN_SB_DB), E(OVN_IC_NB_DB) or
         E(OVN_IC_SB_DB), depending on the database. If that variable is not set, the module uses the local socket in

@@ -41,6 +41,7 @@ options:
     description:
       - Addresses of the Southbound database, as V(ssl:HOST:PORT), V(tcp:HOST:PORT) or V(unix:/PATH). Write IPv6
         addresses in brackets.
+      - V(HOST) is an IP address or a host name. Every address of a name is tried.
       - List all members of a cluster, or relays. The plugin tries them in random order until it finds a usable one.
     type: list
     elements: str
@@ -55,6 +56,7 @@ options:
     description:
       - Addresses of the Northbound database, as V(ssl:HOST:PORT), V(tcp:HOST:PORT) or V(unix:/PATH). Write IPv6
         addresses in brackets.
+      - V(HOST) is an IP address or a host name. Every address of a name is tried.
       - List all members of a cluster, or relays. The plugin tries them in random order until it finds a usable one.
     type: list
     elements: str
