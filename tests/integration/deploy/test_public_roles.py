@@ -143,6 +143,23 @@ def test_variables_that_other_hosts_cannot_see_are_refused(directory):
         assert f"{variable} is '{value}' in this play or role" in output, output
 
 
+def test_override_that_other_roles_do_not_follow_warns(directory):
+    listener = {"ovn_databases_listen_addresses": ["127.0.0.2"]}
+    plays = {
+        "databases": play_of("ovn_databases", listener),
+        "relay": play_of("ovn_relay", {"ovn_relay_address": "127.0.0.2"}),
+        "chassis": play_of("ovn_controller", {"ovn_controller_system_id": "node-7"}),
+        "both addresses": play_of("ovn_databases", {"ovn_databases_listen_addresses": ["127.0.0.2", "127.0.0.1"]}),
+        "shared name": play_of("ovn_controller", vars={"ovn_system_id": "node-8"}),
+    }
+    outputs = run_plays(directory, plays)
+    assert "ovn_databases_listen_addresses of h1 does not include 127.0.0.1" in outputs["databases"]
+    assert "ovn_relay_address of h1 does not include 127.0.0.1" in outputs["relay"]
+    assert "The chassis name of h1 is node-7" in outputs["chassis"]
+    assert "does not include" not in outputs["both addresses"]
+    assert "The chassis name of" not in outputs["shared name"]
+
+
 def test_key_in_place_of_its_path_is_refused_and_not_printed(directory):
     plays = {role: play_of(role, {"ovn_tls_private_key": KEY}) for role in ROLES}
     for output in run_plays(directory, plays, options=["-vvv"]).values():

@@ -15,6 +15,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import P
 
 from .role_addresses import misplaced_host_names
 from .role_groups import children_lines, how_to_join, outside_warning
+from .role_overrides import lone_overrides
 from .role_variables import variables_outside_inventory
 
 
@@ -73,6 +74,7 @@ def role_checks(play: Play, role: str, complaints: str = "", group: str = "") ->
     if not is_leaving:
         refusals += _missing_central(role, needs, play)
         refusals += misplaced_host_names(role, play, settings)
+        warnings += lone_overrides(role, play, settings)
     if needs.groups and not play.is_in(*needs.groups):
         if needs.refuses_others:
             refusals.append(f"{play.host} is not in the {needs.groups[0]} group. {how_to_join(play, needs.groups[0])}")

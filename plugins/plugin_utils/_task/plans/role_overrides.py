@@ -1,0 +1,55 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warn about a role's own variable that departs from the shared one, which the other roles still use."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import default_address, stated_address
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
+
+_ALL_ADDRESSES = ("0.0.0.0", "::")
+
+
+def lone_overrides(role: str, play: Play, settings: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the warnings. They are not errors, because the plays of the other roles can have matching variables."""
+    if role == "ovn_databases" and settings.get("ovn_databases_mode") != "active-backup":
+        remotes = ["ovn_nb_remotes", "ovn_sb_remotes", "ovn_sb_admin_remotes"]
+        yield from _listener_elsewhere(play, settings, "ovn_databases_listen_addresses", remotes)
+    if role == "ovn_relay":
+        yield from _listener_elsewhere(play, settings, "ovn_relay_address", ["ovn_sb_remotes"])
+    if role == "ovn_controller":
+        yield from _name_without_certificate(play, settings)
+
+
+def _listener_elsewhere(
+    play: Play, settings: Mapping[str, Any], variable: str, remotes: Sequence[str]
+) -> Iterator[str]:
+    value = settings.get(variable) or []
+    listening = {
+        stated_address({variable: entry}, variable) for entry in ([value] if isinstance(value, str) else value)
+    }
+    address = stated_address(play.inventory, "ovn_address") or default_address(play.inventory)
+    if not address or not listening.isdisjoint([address, *_ALL_ADDRESSES]):
+        return
+    if not all(settings.get(name) for name in remotes):
+        yield (
+            f"{variable} of {play.host} does not include {address}, to which the other roles connect. Their daemons "
+            f"will lose this server. Use {address}, or set {', '.join(remotes)} for all hosts."
+        )
+
+
+def _name_without_certificate(play: Play, settings: Mapping[str, Any]) -> Iterator[str]:
+    if not is_true(settings.get("ovn_controller_tls")) or settings.get("ovn_pki_mode") == "provided":
+        return
+    name = settings.get("ovn_controller_system_id")
+    certified = settings.get("ovn_pki_common_name") or settings.get("ovn_system_id") or play.host
+    if name and name != certified:
+        yield (
+            f"The chassis name of {play.host} is {name}, but the ovn_pki role issues its certificate for {certified}. "
+            "The Southbound then rejects the chassis. Set ovn_system_id in the inventory instead, which both roles use."
+        )
