@@ -144,9 +144,9 @@ options:
     type: dict
   additional:
     description:
-      - Set this if you want the ACL in addition to one in the same switch or port group that has the same O(name), or
-        differs only in O(priority). Otherwise, the task warns when it creates such an ACL, because an edited task
-        leaves the old one in effect.
+      - Set this if you want the ACL in addition to one in the same switch or port group that has the same O(name) or
+        O(match), or a wider O(match) with the same O(priority) and O(action). Otherwise, the task warns when it creates
+        the ACL, because an edited task leaves the old one in effect.
     type: bool
     default: false
 seealso:

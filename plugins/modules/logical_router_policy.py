@@ -99,8 +99,9 @@ options:
     type: dict
   additional:
     description:
-      - Set this if you want the policy in addition to one with the same O(match), O(action) and O(nexthops). Otherwise,
-        the task warns when it creates such a policy, because an edited task leaves the old one in effect.
+      - Set this if you want the policy in addition to one that differs only in O(priority), or only in a wider
+        O(match). Otherwise, the task warns when it creates the policy, because an edited task leaves the old one in
+        effect.
     type: bool
     default: false
 seealso:

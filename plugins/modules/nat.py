@@ -111,9 +111,9 @@ options:
     type: dict
   additional:
     description:
-      - Set this if you want the rule in addition to one with the same O(type) and addresses, or to another V(dnat) rule
-        for O(logical_ip). Otherwise, the task warns when it creates such a rule, because an edited task leaves the old
-        one in effect.
+      - Set this if you want the rule in addition to one with the same addresses or a wider O(logical_ip), or to another
+        V(dnat) rule for O(logical_ip). Otherwise, the task warns when it creates the rule, because an edited task
+        leaves the old one in effect.
     type: bool
     default: false
 seealso:

@@ -69,8 +69,9 @@ options:
     type: dict
   additional:
     description:
-      - Set this if you want the rule in addition to one with the same O(match) and O(direction). Otherwise, the task
-        warns when it creates such a rule, because an edited task leaves the old one in effect.
+      - Set this if you want the rule in addition to one with the same O(match), or a wider O(match) with the same
+        O(priority). Otherwise, the task warns when it creates the rule, because an edited task leaves the old one in
+        effect.
     type: bool
     default: false
 seealso:

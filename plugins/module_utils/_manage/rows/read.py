@@ -105,14 +105,9 @@ def candidates(client: Client, desired: Desired, current: Current, present: bool
     Store the select in `current.found`.
     """
     schema = client.schema
-    if desired.parent and current.parent and _needs_siblings(desired):
-        if current.siblings is None:
-            parent, _name = desired.parent
-            select = Select(parent.table, by_uuid(current.parent), (parent.column,))
-            (parents,) = client.select(select)
-            current.found = (select, parents)
-            selects = [_whole_rows(desired.entity, by_uuid(uuid), schema) for uuid in held_by(parent, parents, schema)]
-            current.siblings = list(chain.from_iterable(client.select(*selects)))
+    if _needs_siblings(desired):
+        read_siblings(client, desired, current)
+    if current.siblings is not None:
         fitting = _fitting(desired, current.siblings, current, schema)
         if present and not fitting:
             _refuse_rival(client, desired, current.siblings, current)
@@ -122,6 +117,19 @@ def candidates(client: Client, desired: Desired, current: Current, present: bool
     current.found = _only_uuids(select, rows)
     fitting = _fitting(desired, rows, current, schema)
     return fitting if desired.is_unique else _members(client, desired, current, fitting)
+
+
+def read_siblings(client: Client, desired: Desired, current: Current) -> None:
+    """Store all rows of the parent in `current`, if there is a parent."""
+    if not desired.parent or not current.parent or current.siblings is not None:
+        return
+    parent, _name = desired.parent
+    select = Select(parent.table, by_uuid(current.parent), (parent.column,))
+    (parents,) = client.select(select)
+    current.found = (select, parents)
+    uuids = held_by(parent, parents, client.schema)
+    selects = [_whole_rows(desired.entity, by_uuid(uuid), client.schema) for uuid in uuids]
+    current.siblings = list(chain.from_iterable(client.select(*selects)))
 
 
 def _whole_rows(entity: Entity, where: Iterable[tuple[str, str, Any]], schema: Schema) -> Select:

@@ -56,6 +56,8 @@ def check_removal(client: Client, desired: Desired, current: Current) -> None:
     removed = {row.uuid: Removed(desired.entity.table, row.values.get("name") or "")}
     if desired.entity.table == "Logical_Router":
         removed.update(router_ports(client, row.uuid))
+    if desired.entity.table == "Port_Group":
+        removed.update(dict.fromkeys(_references(client, "Port_Group", row.uuid, "acls"), Removed("ACL", "")))
     for dependent in dependents(client, removed):
         current.dependents.append((dependent.table, dependent.uuid))
         current.warnings.append(
@@ -67,10 +69,14 @@ def check_removal(client: Client, desired: Desired, current: Current) -> None:
 
 def router_ports(client: Client, uuid: str) -> dict[str, Removed]:
     """Return the ports of a router by uuid."""
-    (router,) = client.select(of_uuid(Ref("Logical_Router", "ports"), uuid))[0]
-    uuids = client.schema.column("Logical_Router", "ports").to_native(router["ports"])
-    ports = [(Ref("Logical_Router_Port"), port) for port in uuids]
+    ports = [(Ref("Logical_Router_Port"), port) for port in _references(client, "Logical_Router", uuid, "ports")]
     return {port: Removed("Logical_Router_Port", name) for port, name in names_of(client, ports).items()}
+
+
+def _references(client: Client, table: str, uuid: str, column: str) -> list[str]:
+    """Return the uuids in a column; none if another client has just removed the row."""
+    (wires,) = client.select(of_uuid(Ref(table, column), uuid))
+    return [target for wire in wires for target in client.schema.column(table, column).to_native(wire[column])]
 
 
 def dependents(client: Client, removed: Mapping[str, Removed]) -> Iterator[Dependent]:

@@ -224,7 +224,7 @@ def _hosts_with_several_sources(client: Client, changes: Changes) -> Iterator[st
             names = " and ".join(f"{type_} {address}" for address, type_ in sorted(competing.items()))
             yield (
                 f'router "{translation.router}": {names} both translate the source address of {translation.host}, '
-                "and OVN uses either of them; keep one, and remove the others or change their type to dnat"
+                "and OVN uses either of them; remove all but one with state: absent, and add dnat rules instead"
             )
 
 

@@ -12,6 +12,7 @@ from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
 from .declare import Child, Children, Column, Entity, InvalidRow, Parent, Ref, Similar
 from .keys import TEMPLATES
+from .narrowing import narrows_match
 from .sample_collector import SAMPLE
 from .service_keys import RULE
 
@@ -61,6 +62,10 @@ ACL = Entity(
         Child("sample_est", SAMPLE, since="24.09", single=True, shared=True),
     ),
     prepare=_check_acl,
-    similar=(Similar(("name",)), Similar(("match", "direction", "action", "tier", "apply_after_lb"))),
+    similar=(
+        Similar(("name",)),
+        Similar(("match", "direction", "tier", "apply_after_lb")),
+        Similar(("match", "direction", "priority", "action", "tier", "apply_after_lb"), related=narrows_match),
+    ),
     consults=frozenset({"action", "direction", "label", "options"}),
 )

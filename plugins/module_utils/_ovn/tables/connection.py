@@ -56,6 +56,10 @@ def _listening_port(text: str) -> str:
     return (match["listen"] or "") if match else ""
 
 
+def _has_same_port(new: str, existing: str) -> bool:
+    return _listening_port(new) == _listening_port(existing) != ""
+
+
 def _connection(database: str, parent: str) -> Entity:
     return Entity(
         database=database,
@@ -70,7 +74,7 @@ def _connection(database: str, parent: str) -> Entity:
             Column("other_config", "dict"),
             EXTERNAL_IDS,
         ),
-        similar=(Similar(("target",), part=_listening_port),),
+        similar=(Similar(("target",), related=_has_same_port),),
     )
 
 

@@ -263,12 +263,12 @@ class Similar:
     An edited task adds such a row if the edit changes the row's identity.
 
     :param options: the first one must have a value. Any other one that a task omits must be empty in the existing row.
-    :param part: returns the part of the first option's value that must be equal, if not all of it; empty for none.
+    :param related: compares the new and the existing value of the first option, which then need not be equal.
     :param unless: whether the desired native columns show that the user means to have both rows.
     """
 
     options: tuple[str, ...]
-    part: Optional[Callable[[str], str]] = None
+    related: Optional[Callable[[str, str], bool]] = None
     unless: Optional[Callable[[Mapping[str, Any]], bool]] = None
 
 

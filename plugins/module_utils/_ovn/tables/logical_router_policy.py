@@ -12,6 +12,7 @@ from .bfd import BFD_SESSION, check_sessions
 from .columns import EXTERNAL_IDS
 from .declare import Children, Column, Entity, InvalidRow, Parent, Ref, Similar
 from .keys import TEMPLATES
+from .narrowing import narrows_match
 from .router_keys import POLICY
 
 _CHECKED = ("action", "chain", "jump_chain", "nexthops", "output_port", "bfd_sessions")
@@ -96,5 +97,8 @@ LOGICAL_ROUTER_POLICY = Entity(
         EXTERNAL_IDS,
     ),
     prepare=_check_policy,
-    similar=(Similar(("match", "action", "chain", "nexthops")),),
+    similar=(
+        Similar(("match", "action", "chain", "nexthops")),
+        Similar(("match", "priority", "action", "chain", "nexthops"), related=narrows_match),
+    ),
 )

@@ -11,6 +11,7 @@ from . import syntax
 from .columns import EXTERNAL_IDS
 from .declare import Children, Column, Entity, InvalidRow, Parent, Ref, Similar
 from .forms import Form
+from .narrowing import narrows_network
 from .router_keys import NAT_RULE
 
 
@@ -100,7 +101,8 @@ NAT = Entity(
     prepare=_prepare_nat,
     rivals=_nat_rivals,
     similar=(
-        Similar(("external_ip", "logical_ip", "type", "gateway_port")),
+        Similar(("external_ip", "logical_ip", "gateway_port"), unless=lambda rule: rule["type"] == "snat"),
+        Similar(("logical_ip", "external_ip", "type", "gateway_port"), related=narrows_network),
         # The other types translate the source address, and two such rules for one host have their own warning.
         Similar(("logical_ip", "type", "gateway_port"), unless=lambda rule: rule["type"] != "dnat"),
     ),

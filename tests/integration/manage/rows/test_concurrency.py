@@ -88,7 +88,7 @@ def _create_change_and_remove(number: int, remotes: dict[str, Any]) -> list[tupl
     """In one process, create, change and remove children, and change rows that all processes share."""
     port = {**remotes, "switch": "web"}
     mine = [{**port, "name": f"p{number}-{index}"} for index in range(3)]
-    rule = {**remotes, "switch": "web", "direction": "to-lport", "action": "drop"}
+    rule = {**remotes, "switch": "web", "direction": "to-lport", "action": "drop", "additional": True}
     return [
         *(("logical_switch_port", {**one, "addresses": ["unknown"]}) for one in mine),
         ("acl", {**rule, "priority": number, "match": "ip4"}),

@@ -156,3 +156,8 @@ def test_template_variables(bench: Bench) -> None:
     assert "ovn-controller crashes" in text
     bench.module("chassis_template_var", {"chassis": "hv1", "variables": {}})
     assert bench.module("chassis_template_var", {"chassis": "hv1", "state": "absent"})["changed"]
+
+
+def test_port_group_with_its_own_acls(bench: Bench) -> None:
+    bench.both("pg-add web", "acl-add web to-lport 1 outport==@web drop")
+    assert _texts(bench.module("port_group", {"name": "web", "state": "absent"}, warnings=True)) == []

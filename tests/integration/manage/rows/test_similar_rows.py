@@ -22,6 +22,13 @@ EDITS = [
     ("acl", {**ACL, "name": "ssh"}, NARROWED),
     ("acl", {**ACL, "name": "ssh"}, {"direction": "from-lport"}),
     ("acl", ACL, {"priority": 20}),
+    ("acl", ACL, {"priority": 5, "action": "drop"}),
+    ("acl", ACL, NARROWED),
+    ("acl", {**ACL, "match": "outport == @web && tcp"}, {"match": "outport == @web && ip4 && tcp.dst == 22"}),
+    ("logical_router_policy", POLICY, NARROWED),
+    ("qos", {**RULE, "bandwidth": {"rate": 100}}, NARROWED),
+    ("nat", {**NAT, "type": "dnat_and_snat"}, {"type": "dnat"}),
+    ("nat", SNAT, {"logical_ip": "10.1.0.0/25"}),
     ("logical_router_static_route", ROUTE, {"nexthop": "192.0.2.2"}),
     ("logical_router_static_route", {**ROUTE, "route_table": "red"}, {"nexthop": "192.0.2.2"}),
     ("logical_router_policy", POLICY, {"priority": 20}),
@@ -32,10 +39,13 @@ EDITS = [
     ("connection", {"target": "ptcp:16641"}, {"target": "pssl:16641:127.0.0.1"}),
 ]
 OTHER_ROWS = [
-    ("acl", ACL, NARROWED),
-    ("acl", {**ACL, "name": "ssh"}, {**NARROWED, "name": "web"}),
+    ("acl", ACL, {"match": "ip4.src == 172.16.0.0/12"}),
+    ("acl", ACL, {"match": "ip4.src == 10.0.0.0/7"}),
+    ("acl", {**ACL, "match": "outport == @web && tcp.dst == 22"}, {"match": "outport == @web && tcp.dst == 80"}),
+    ("acl", {**ACL, "match": "ip4.src == $admins"}, {"match": "ip4.src == $guests"}),
+    ("acl", {**ACL, "name": "ssh"}, {"match": "tcp.dst == 80", "name": "web"}),
     ("acl", {**ACL, "name": "ssh"}, {**NARROWED, "switch": "app"}),
-    ("acl", ACL, {"priority": 20, "action": "drop"}),
+    ("acl", ACL, {**NARROWED, "priority": 20, "action": "drop"}),
     ("acl", {**ACL, "name": "ssh"}, {**NARROWED, "additional": True}),
     ("logical_router_static_route", ROUTE, {"nexthop": "192.0.2.2", "ecmp": True}),
     ("logical_router_static_route", ROUTE, {"nexthop": "192.0.2.2", "options": {"ecmp_symmetric_reply": True}}),
@@ -50,7 +60,9 @@ OTHER_ROWS = [
 
 @pytest.fixture(autouse=True)
 def _network(bench):
-    bench.both("ls-add web", "ls-add app", "lr-add edge", "lrp-add edge up 02:00:00:00:00:01 192.0.2.10/24")
+    bench.both(
+        "ls-add web", "ls-add app", "pg-add web", "lr-add edge", "lrp-add edge up 02:00:00:00:00:01 192.0.2.10/24"
+    )
 
 
 def _warnings(bench, module, options, **how):
