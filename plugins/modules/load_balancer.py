@@ -158,6 +158,7 @@ EXAMPLES = r"""
       "192.0.2.80:80": "10.1.0.11:8080,10.1.0.12:8080,10.1.0.13:8080"
       "[2001:db8::80]:80": null
 
+# Without switches and routers, which list_action would detach for all backends.
 - name: Take one web server out, and keep the other backends
   northbound.ovn.load_balancer:
     name: www

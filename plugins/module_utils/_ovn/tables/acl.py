@@ -12,7 +12,7 @@ from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
 from .declare import Child, Children, Column, Entity, InvalidRow, Parent, Ref, Similar
 from .keys import TEMPLATES
-from .narrowing import narrows_match
+from .narrowing import is_same_match, narrows_match
 from .sample_collector import SAMPLE
 from .service_keys import RULE
 
@@ -64,7 +64,7 @@ ACL = Entity(
     prepare=_check_acl,
     similar=(
         Similar(("name",)),
-        Similar(("match", "direction", "tier", "apply_after_lb")),
+        Similar(("match", "direction", "tier", "apply_after_lb"), related=is_same_match),
         Similar(("match", "direction", "priority", "action", "tier", "apply_after_lb"), related=narrows_match),
     ),
     consults=frozenset({"action", "direction", "label", "options"}),

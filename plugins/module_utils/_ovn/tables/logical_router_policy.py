@@ -12,7 +12,7 @@ from .bfd import BFD_SESSION, check_sessions
 from .columns import EXTERNAL_IDS
 from .declare import Children, Column, Entity, InvalidRow, Parent, Ref, Similar
 from .keys import TEMPLATES
-from .narrowing import narrows_match
+from .narrowing import is_same_match, narrows_match
 from .router_keys import POLICY
 
 _CHECKED = ("action", "chain", "jump_chain", "nexthops", "output_port", "bfd_sessions")
@@ -98,7 +98,8 @@ LOGICAL_ROUTER_POLICY = Entity(
     ),
     prepare=_check_policy,
     similar=(
-        Similar(("match", "action", "chain", "nexthops")),
+        Similar(("match", "priority", "chain"), related=is_same_match),
+        Similar(("match", "action", "chain", "nexthops"), related=is_same_match),
         Similar(("match", "priority", "action", "chain", "nexthops"), related=narrows_match),
     ),
 )

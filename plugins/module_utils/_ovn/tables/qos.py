@@ -11,7 +11,7 @@ from . import syntax
 from .columns import EXTERNAL_IDS
 from .declare import Children, Column, Entity, InvalidRow, Parent, Similar
 from .keys import TEMPLATES
-from .narrowing import narrows_match
+from .narrowing import is_same_match, narrows_match
 
 _RANGES = {"dscp": range(64), "mark": range(1, 1 << 32)}  # newer schemas allow the range of mark for dscp too
 
@@ -56,5 +56,8 @@ QOS = Entity(
         EXTERNAL_IDS,
     ),
     prepare=_check_qos,
-    similar=(Similar(("match", "direction")), Similar(("match", "direction", "priority"), related=narrows_match)),
+    similar=(
+        Similar(("match", "direction"), related=is_same_match),
+        Similar(("match", "direction", "priority"), related=narrows_match),
+    ),
 )

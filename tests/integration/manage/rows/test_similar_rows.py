@@ -22,6 +22,8 @@ EDITS = [
     ("acl", {**ACL, "name": "ssh"}, NARROWED),
     ("acl", {**ACL, "name": "ssh"}, {"direction": "from-lport"}),
     ("acl", ACL, {"priority": 20}),
+    ("acl", ACL, {"match": "ip4.src==10.0.0.0/8", "action": "drop"}),
+    ("logical_router_policy", {**POLICY, "match": "ip4 && tcp"}, {"match": "ip4&&tcp", "action": "allow"}),
     ("acl", ACL, {"priority": 5, "action": "drop"}),
     ("acl", ACL, NARROWED),
     ("acl", {**ACL, "match": "outport == @web && tcp"}, {"match": "outport == @web && ip4 && tcp.dst == 22"}),
