@@ -6,10 +6,12 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from ipaddress import ip_network
 
 from ..._base.errors import few
 from ..._base.ovsdb.client import Client
-from ..._ovn.tables.declare import Similar
+from ..._ovn.tables.connection import listening_port
+from ..._ovn.tables.declare import Likeness, Similar
 from .current import Current, StoredRow
 from .desired import Desired
 from .read import candidates, read_siblings
@@ -36,13 +38,33 @@ def _find(client: Client, desired: Desired, current: Current, similar: Similar) 
     first = similar.options[0]
     if not given.get(first) or (similar.unless and similar.unless(desired.columns)):
         return []
-    equal = similar.options[1:] if similar.related else similar.options
+    equal = similar.options if similar.likeness is Likeness.EQUAL else similar.options[1:]
     empty = {option: [] if entity.column(option).type == "list" else "" for option in equal}
     search = replace(desired, identity={option: given.get(option, empty[option]) for option in equal})
     rows = [row_of(entity, wire, client.schema) for wire in candidates(client, search, current, present=False)]
-    if not similar.related:
-        return rows
-    return [row for row in rows if similar.related(given[first], row.values[first])]
+    return [row for row in rows if _resembles(similar.likeness, given[first], row.values[first])]
+
+
+def _resembles(likeness: Likeness, new: str, existing: str) -> bool:
+    if likeness is Likeness.SAME_MATCH:
+        return "".join(new.split()) == "".join(existing.split())
+    if likeness is Likeness.NARROWER_MATCH:
+        from ..._ovn.match.implication import implies
+
+        return implies(new, existing)
+    if likeness is Likeness.NARROWER_NETWORK:
+        return _is_subnet(new, existing)
+    if likeness is Likeness.SAME_LISTENING_PORT:
+        return listening_port(new) == listening_port(existing) != ""
+    return True  # the search has compared them
+
+
+def _is_subnet(new: str, existing: str) -> bool:
+    try:
+        narrow, wide = ip_network(new, strict=False), ip_network(existing, strict=False)
+    except ValueError:
+        return False
+    return narrow.network_address in wide and narrow.prefixlen >= wide.prefixlen
 
 
 def _warning(desired: Desired, similar: Similar, rows: list[StoredRow]) -> str:
@@ -51,7 +73,7 @@ def _warning(desired: Desired, similar: Similar, rows: list[StoredRow]) -> str:
     remedy = "remove the old row with state: absent"
     if any(parent.option for parent in entity.parents):
         remedy += ". For an exclusive list, move the rows to the topology module with adopt and prune"
-    likeness = "an overlapping" if similar.related else "the same"
+    likeness = "the same" if similar.likeness in (Likeness.EQUAL, Likeness.SAME_MATCH) else "an overlapping"
     return (
         f"{desired}: added beside {few(sorted(labels))} with {likeness} {similar.options[0]}, which stays in effect. "
         f"If you meant to replace it, {remedy}. If you want both, set additional: true"

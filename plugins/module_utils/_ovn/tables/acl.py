@@ -10,9 +10,8 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS, OPTIONS
-from .declare import Child, Children, Column, Entity, InvalidRow, Parent, Ref, Similar
+from .declare import Child, Children, Column, Entity, InvalidRow, Likeness, Parent, Ref, Similar
 from .keys import TEMPLATES
-from .narrowing import is_same_match, narrows_match
 from .sample_collector import SAMPLE
 from .service_keys import RULE
 
@@ -64,8 +63,8 @@ ACL = Entity(
     prepare=_check_acl,
     similar=(
         Similar(("name",)),
-        Similar(("match", "direction", "tier", "apply_after_lb"), related=is_same_match),
-        Similar(("match", "direction", "priority", "action", "tier", "apply_after_lb"), related=narrows_match),
+        Similar(("match", "direction", "tier", "apply_after_lb"), Likeness.SAME_MATCH),
+        Similar(("match", "direction", "priority", "action", "tier", "apply_after_lb"), Likeness.NARROWER_MATCH),
     ),
     consults=frozenset({"action", "direction", "label", "options"}),
 )

@@ -9,7 +9,7 @@ import re
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Column, Entity, Parent, Similar
+from .declare import Column, Entity, Likeness, Parent, Similar
 
 _HOST = r"(?:\[[^\[\]\s]+\]|[^\[\]:/\s]+)"
 _TARGET = re.compile(
@@ -51,13 +51,10 @@ def _port(text: str | None, least: int) -> str:
     return f":{int(text)}"
 
 
-def _listening_port(text: str) -> str:
+def listening_port(text: str) -> str:
+    """Return the TCP port on which a target listens; empty if it names none."""
     match = _TARGET.fullmatch(text)
     return (match["listen"] or "") if match else ""
-
-
-def _has_same_port(new: str, existing: str) -> bool:
-    return _listening_port(new) == _listening_port(existing) != ""
 
 
 def _connection(database: str, parent: str) -> Entity:
@@ -74,7 +71,7 @@ def _connection(database: str, parent: str) -> Entity:
             Column("other_config", "dict"),
             EXTERNAL_IDS,
         ),
-        similar=(Similar(("target",), related=_has_same_port),),
+        similar=(Similar(("target",), Likeness.SAME_LISTENING_PORT),),
     )
 
 

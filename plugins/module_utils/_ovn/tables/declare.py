@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from enum import Enum, auto
 from typing import Any, Callable, Optional
 
 from ..._base.errors import InvalidValue
@@ -256,6 +257,16 @@ class Foreign:
     beside: bool = False
 
 
+class Likeness(Enum):
+    """How a new value resembles an existing one."""
+
+    EQUAL = auto()
+    SAME_MATCH = auto()  # apart from spaces
+    NARROWER_MATCH = auto()
+    NARROWER_NETWORK = auto()
+    SAME_LISTENING_PORT = auto()
+
+
 @dataclass(frozen=True)
 class Similar:
     """The options that a new row shares with an existing row of its parent that it was probably meant to replace.
@@ -263,12 +274,12 @@ class Similar:
     An edited task adds such a row if the edit changes the row's identity.
 
     :param options: the first one must have a value. Any other one that a task omits must be empty in the existing row.
-    :param related: compares the new and the existing value of the first option, which then need not be equal.
+    :param likeness: applies to the first option. The others must be equal.
     :param unless: whether the desired native columns show that the user means to have both rows.
     """
 
     options: tuple[str, ...]
-    related: Optional[Callable[[str, str], bool]] = None
+    likeness: Likeness = Likeness.EQUAL
     unless: Optional[Callable[[Mapping[str, Any]], bool]] = None
 
 

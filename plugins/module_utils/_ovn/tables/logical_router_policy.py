@@ -10,9 +10,8 @@ from typing import Any
 from . import syntax
 from .bfd import BFD_SESSION, check_sessions
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, InvalidRow, Parent, Ref, Similar
+from .declare import Children, Column, Entity, InvalidRow, Likeness, Parent, Ref, Similar
 from .keys import TEMPLATES
-from .narrowing import is_same_match, narrows_match
 from .router_keys import POLICY
 
 _CHECKED = ("action", "chain", "jump_chain", "nexthops", "output_port", "bfd_sessions")
@@ -98,8 +97,8 @@ LOGICAL_ROUTER_POLICY = Entity(
     ),
     prepare=_check_policy,
     similar=(
-        Similar(("match", "priority", "chain"), related=is_same_match),
-        Similar(("match", "action", "chain", "nexthops"), related=is_same_match),
-        Similar(("match", "priority", "action", "chain", "nexthops"), related=narrows_match),
+        Similar(("match", "priority", "chain"), Likeness.SAME_MATCH),
+        Similar(("match", "action", "chain", "nexthops"), Likeness.SAME_MATCH),
+        Similar(("match", "priority", "action", "chain", "nexthops"), Likeness.NARROWER_MATCH),
     ),
 )

@@ -9,9 +9,8 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, InvalidRow, Parent, Ref, Similar
+from .declare import Children, Column, Entity, InvalidRow, Likeness, Parent, Ref, Similar
 from .forms import Form
-from .narrowing import narrows_network
 from .router_keys import NAT_RULE
 
 
@@ -102,7 +101,7 @@ NAT = Entity(
     rivals=_nat_rivals,
     similar=(
         Similar(("external_ip", "logical_ip", "gateway_port"), unless=lambda rule: rule["type"] == "snat"),
-        Similar(("logical_ip", "external_ip", "type", "gateway_port"), related=narrows_network),
+        Similar(("logical_ip", "external_ip", "type", "gateway_port"), Likeness.NARROWER_NETWORK),
         # The other types translate the source address, and two such rules for one host have their own warning.
         Similar(("logical_ip", "type", "gateway_port"), unless=lambda rule: rule["type"] != "dnat"),
     ),

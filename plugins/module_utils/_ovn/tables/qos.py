@@ -9,9 +9,8 @@ from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
-from .declare import Children, Column, Entity, InvalidRow, Parent, Similar
+from .declare import Children, Column, Entity, InvalidRow, Likeness, Parent, Similar
 from .keys import TEMPLATES
-from .narrowing import is_same_match, narrows_match
 
 _RANGES = {"dscp": range(64), "mark": range(1, 1 << 32)}  # newer schemas allow the range of mark for dscp too
 
@@ -57,7 +56,7 @@ QOS = Entity(
     ),
     prepare=_check_qos,
     similar=(
-        Similar(("match", "direction"), related=is_same_match),
-        Similar(("match", "direction", "priority"), related=narrows_match),
+        Similar(("match", "direction"), Likeness.SAME_MATCH),
+        Similar(("match", "direction", "priority"), Likeness.NARROWER_MATCH),
     ),
 )
