@@ -42,7 +42,7 @@ options:
       - Port groups, load balancers and DHCP options are not nested in a switch, so select them too. Warnings name the
         omitted port groups that contain exported ports, the omitted rows in the exported rows' reference columns, and
         the omitted address sets and port groups in their matches.
-      - A selected port group includes its ACLs and all its members, even the ports of other switches.
+      - A selected port group includes its ACLs and the names of all its members, even on other switches.
     type: dict
 seealso:
   - module: northbound.ovn.topology

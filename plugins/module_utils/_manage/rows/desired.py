@@ -84,7 +84,10 @@ class Desired:
             return f"{self.entity.table} {self.uuid}"
         if self.entity.singleton:
             return self.entity.table
-        words = " ".join(str(value) for value in self.identity.values() if value != "")
+        given = [
+            value for option, value in self.identity.items() if value not in ("", self.entity.column(option).empty)
+        ]
+        words = " ".join(map(str, given))
         where = f" in {self.parent[0].option} {self.parent[1]}" if self.parent and self.parent[0].option else ""
         return f"{self.entity.table} {words!r}{where}"
 

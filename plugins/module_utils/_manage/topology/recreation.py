@@ -9,7 +9,7 @@ from typing import Any, cast
 
 from ..._base.errors import OvsdbError
 from ..._base.ovsdb.client import Client, Select
-from ..._base.ovsdb.schema import Schema
+from ..._base.ovsdb.schema import Schema, is_uuid
 from ..._ovn.match.task import Matches
 from ..rows.expected import ExpectedRows
 from .advice import match_warnings
@@ -32,6 +32,13 @@ class _EmptyDatabase:
         return [[] for _select in selects]
 
 
+class _RowsOutside(ExpectedRows):
+    """The rows that an export refers to. Those without a name are given by their uuid."""
+
+    def __contains__(self, uuid: str) -> bool:
+        return is_uuid(uuid)
+
+
 def recreation_warnings(client: Client, document: dict[str, Any]) -> list[str]:
     """Name the rows that the `topology` module would refuse to create. They may refer to rows outside the export."""
     empty = cast("Client", _EmptyDatabase(client.schema))
@@ -43,7 +50,7 @@ def recreation_warnings(client: Client, document: dict[str, Any]) -> list[str]:
         match_warnings(empty, roots, matches)
         if problems.rows > _MANY_ROWS:
             _skip_plain_ports(roots)
-        plan_topology(empty, roots, Ownership(), ExpectedRows(), {})
+        plan_topology(empty, roots, Ownership(), _RowsOutside(), {})
     except OvsdbError as e:
         reasons = (e.details or e.message).splitlines()
         return [f"the export cannot recreate this row until you correct it: {reason}" for reason in reasons]

@@ -299,3 +299,9 @@ def test_ovn_replies(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
     finally:
         chassis.stop()
         daemon.stop()
+
+
+def test_export_can_refer_to_omitted_records_without_a_name(bench: Bench) -> None:
+    bench.both("ls-add lan -- --id=@d create DNS records:a=10.0.0.1 -- add Logical_Switch lan dns_records @d")
+    (warning,) = bench.module("topology_info", {"roots": {"logical_switches": ["lan"]}}, warnings=True)["warnings"]
+    assert "omits these dns" in str(warning)
