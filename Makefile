@@ -4,7 +4,7 @@ SHELL := /bin/bash
 S ?= default
 WITH_SID := OVN_SUITES='bookworm trixie sid'
 
-.PHONY: help bootstrap lock demo tutorial demo-host test test-releases test-long lint sanity unit integration fuzz judge molecule bench site shell clean
+.PHONY: help bootstrap lock try demo tutorial demo-host test test-releases test-long lint sanity unit integration fuzz judge molecule bench site shell clean
 
 help:  ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | while IFS=$$'\t' read -r t d; do printf '  make %-14s %s\n' "$$t" "$$d"; done
@@ -15,6 +15,9 @@ bootstrap:  ## install the requirements of all other targets
 lock:  ## update the locked versions of the tools and collections
 	@tools/bootstrap lint
 	@tools/lock
+
+try:  ## create, test and draw a network, without root or containers
+	@tools/try
 
 demo:  ## deploy OVN on containers of this machine, and show a network
 	@tools/demo

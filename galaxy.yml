@@ -38,5 +38,6 @@ build_ignore:
   - shop.html
   - tests
   - tools
+  - try # of make try
   - Makefile
   - pyproject.toml

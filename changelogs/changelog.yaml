@@ -281,6 +281,9 @@ releases:
       - description: Manage packet sampling IDs
         name: sampling_app
         namespace: ''
+      - description: 'Internal: Run a scratch site'
+        name: scratch_site
+        namespace: ''
       - description: Manage TLS settings of databases
         name: ssl
         namespace: ''
@@ -373,6 +376,9 @@ releases:
           namespace: null
         - description: Southbound relay
           name: ovn_relay
+          namespace: null
+        - description: Run a scratch site for trials and tests, without root
+          name: ovn_scratch
           namespace: null
         - description: Connect a hardware VTEP gateway
           name: ovn_vtep
@@ -472,4 +478,4 @@ releases:
         - description: Test whether a match expression is valid
           name: valid_match
           namespace: null
-    release_date: '2027-01-02'
+    release_date: '2027-01-04'

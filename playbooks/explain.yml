@@ -10,6 +10,7 @@
   vars:
     __ovn_only_reads: true
     __ovn_run_on: [ovn_central]
+    __ovn_needs_no_hosts: true
     __ovn_without_site: &from_archive "{{ ovn_archive | default('', true) | string | length > 0 }}"
 
 - name: Gather missing addresses
@@ -28,7 +29,7 @@
     ansible_become: "{{ not __ovn_explain_archive and hostvars[inventory_hostname].ansible_become | default(true) | bool }}"
   vars_files: &files [vars/databases.yml, vars/explain.yml]
   module_defaults:
-    northbound.ovn.path_info: "{{ {} if __ovn_explain_archive else __ovn_names_southbound | combine({'nb_remotes': __ovn_names_northbound.remotes}) }}"
+    northbound.ovn.path_info: "{{ {} if __ovn_explain_archive else __ovn_explain_connection }}"
   tasks:
     - name: Check the source, destination and protocol
       northbound.ovn.plan:

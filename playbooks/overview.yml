@@ -10,6 +10,7 @@
   vars:
     __ovn_only_reads: true
     __ovn_run_on: [ovn_central]
+    __ovn_needs_no_hosts: true
 
 - name: Gather missing addresses
   ansible.builtin.import_playbook: plays/addresses.yml

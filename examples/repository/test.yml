@@ -1,32 +1,20 @@
 ---
-# Builds all networks on this machine, and tests the expectations with real packets. It needs the packages of OVN, but no access to the site.
+# Applies the networks to a scratch site on this machine, tests them with real packets, and draws them. It needs OVN's packages, but no access to the site.
 #
 #   ansible-playbook test.yml
-- name: Test the networks without the site
-  hosts: localhost
+- name: Replace the central hosts with a scratch site
+  hosts: ovn_central
   gather_facts: false
-  vars:
-    owners: "{{ ovn_owners | default(found.files | map(attribute='path') | map('basename') | sort) }}"
-    directories: "{{ ['documents/'] | product(owners) | map('join') | list }}"
-    documents: "{{ dict(owners | zip(query('northbound.ovn.document', *directories))) | dict2items('owner', 'document') }}"
-  tasks:
-    - name: Find the directory of each owner
-      ansible.builtin.find:
-        paths: "{{ playbook_dir }}/documents"
-        file_type: directory
-      register: found
+  pre_tasks:
+    - name: Stay on this machine
+      ansible.builtin.set_fact: {ansible_connection: local, ansible_become: false, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
+  roles:
+    - {role: northbound.ovn.ovn_scratch, ovn_scratch_keep_running: false}
 
-    - name: Test the expectations with real packets
-      northbound.ovn.reachability:
-        document: {} # an empty site
-        with_earlier: "{{ documents[:-1] }}"
-        with: "{{ documents[-1].document }}"
-        owner: "{{ documents[-1].owner }}"
-        network: "" # as in apply, a name that several networks have needs NETWORK/NAME
-        expectations: "{{ ovn_expectations }}"
-        answer_by: packets
-        junit: network-test.xml
+- name: List the changes since the last run, and test the expectations
+  ansible.builtin.import_playbook: northbound.ovn.apply
+  vars: {ovn_apply_answer_by: packets}
 
-    - name: Show the result
-      ansible.builtin.debug:
-        msg: All {{ ovn_expectations | length }} expectations are met.
+- name: Draw the networks
+  ansible.builtin.import_playbook: northbound.ovn.overview
+  vars: {ovn_overview_html: overview.html}

@@ -6,6 +6,7 @@
   ansible.builtin.import_playbook: inventory.yml
   vars:
     __ovn_run_on: [ovn_central]
+    __ovn_needs_no_hosts: true
 
 - name: Gather missing addresses
   ansible.builtin.import_playbook: addresses.yml

@@ -7,6 +7,7 @@
 #   __ovn_not_with_pacemaker: true    the playbook does not support databases that Pacemaker runs
 #   __ovn_reads_role_defaults: true    the playbook uses the variables of roles that it has imported
 #   __ovn_only_reads: true    the playbook accepts the trial inventory of take_over
+#   __ovn_needs_no_hosts: true    the playbook accepts a scratch site
 #   __ovn_without_site: true    the run reads an archive, and needs no inventory
 #   __ovn_patterns    variables that hold a host pattern, each with the hosts that it selects from
 #
@@ -52,6 +53,7 @@
                 has_pacemaker: "{{ __ovn_not_with_pacemaker | default(false) and 'active-backup' in __ovn_modes }}"
                 reads_role_defaults: "{{ __ovn_reads_role_defaults | default(false) }}"
                 changes_trial_site: "{{ ovn_take_over_trial | default(false) | bool and not __ovn_only_reads | default(false) }}"
+                lacks_real_hosts: "{{ __ovn_scratch_hosts | length > 0 and not __ovn_needs_no_hosts | default(false) }}"
                 pools: "{{ __ovn_pools }}"
                 patterns: "{{ query('ansible.builtin.vars', *__ovn_pools, default='') }}"
           run_once: true
@@ -60,6 +62,8 @@
             __ovn_key_path_names: >-
               ovn_((tls|pki|pki_import|databases|northd|relay|controller_tls|vtep)_(private_key|certificate|ca_cert)|kubernetes_kubeconfig)$
             __ovn_pools: "{{ __ovn_patterns | default({}) }}"
+            __ovn_scratch_hosts: >-
+              {{ groups['ovn_central'] | default([]) | map('extract', hostvars) | map(attribute='ovn_scratch_environment', default='') | select | list }}
             __ovn_modes: >-
               {{ (groups['ovn_central'] | default([]))[:1] | map('extract', hostvars) | map(attribute='ovn_databases_mode', default='raft') | list }}
       rescue:

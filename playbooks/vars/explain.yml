@@ -20,6 +20,7 @@ __ovn_question:
   test_packet: "{{ ovn_explain_test_packet | default(test_packet) | default(true) | bool }}"
   check_mode: "{{ ansible_check_mode }}"
   archive: "{{ __ovn_explain_archive }}"
+  is_scratch_site: "{{ ovn_scratch_environment is defined }}"
 __ovn_containers: "{{ __ovn_ends | northbound.ovn.plan('named_containers', [] if __ovn_explain_archive else groups['all']) }}"
 
 # The results that the plans below receive.
@@ -40,3 +41,7 @@ __ovn_all_chassis: "{{ [] if __ovn_explain_archive else groups['ovn_chassis'] | 
 __ovn_test: "{{ __ovn_readers | northbound.ovn.plan('hosts_on_path', hostvars | default({}), __ovn_registers, __ovn_all_chassis, ansible_limit is defined) }}"
 __ovn_part: "{{ __ovn_readers | northbound.ovn.plan('packet_on_path', hostvars, __ovn_registers, inventory_hostname) }}"
 __ovn_explained: "{{ __ovn_readers | northbound.ovn.plan('explanation', hostvars, __ovn_registers, __ovn_all_chassis) }}"
+
+__ovn_explain_connection: >-
+  {{ {'remotes': [ovn_scratch_environment.OVN_SB_DB], 'nb_remotes': [ovn_scratch_environment.OVN_NB_DB]} if ovn_scratch_environment is defined
+     else __ovn_names_southbound | combine({'nb_remotes': __ovn_names_northbound.remotes}) }}

@@ -102,8 +102,9 @@ def play_of(role: str, parameters=None, **keywords) -> dict:
 def test_table_has_every_public_role():
     specs = {path.parts[-3]: path.read_text() for path in ROOT.glob("roles/*/meta/argument_specs.yml")}
     assert set(specs) == {path.name for path in (ROOT / "roles").iterdir()}
-    assert set(ROLES) == {role for role, spec in specs.items() if 'short_description: "Internal: ' not in spec}
-    for role in ROLES:
+    public = {role for role, spec in specs.items() if 'short_description: "Internal: ' not in spec}
+    assert set(ROLES) == public - {"ovn_scratch"}  # it deploys nothing, so it needs no groups, facts or keys
+    for role in public:
         readme = (ROOT / "roles" / role / "README.md").read_text()
         assert f"`ansible-doc -t role northbound.ovn.{role}`" in readme
         assert "deploy.md#shared-variables" in readme

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -20,23 +21,34 @@ EXAMPLE = ROOT / "examples" / "repository"
 
 @pytest.fixture(name="repository")
 def _repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A copy of the example on a machine with the packages of OVN."""
+    """A checkout of the example, on a machine with the packages of OVN and without SSH."""
     install(list(suites())[-1], monkeypatch)
-    return Path(shutil.copytree(EXAMPLE, tmp_path / "repository"))
+    monkeypatch.setenv("ANSIBLE_SSH_EXECUTABLE", "/bin/false")
+    repository = Path(shutil.copytree(EXAMPLE, tmp_path / "repository"))
+    identity = ["-c", "user.name=test", "-c", "user.email=test@example.org"]
+    for command in ("init --initial-branch=main", "add .", "commit --message=start", "remote add origin ."):
+        subprocess.run(["git", *identity, *command.split()], cwd=repository, check=True, capture_output=True)
+    return repository
 
 
 def test_gitlab(repository: Path) -> None:
-    run(repository, "\n".join(yaml.safe_load((repository / ".gitlab-ci.yml").read_text())["test"]["script"]))
-    assert 'tests="6" failures="0"' in (repository / "network-test.xml").read_text()
+    """The merge request adds a workload."""
+    network = repository / "documents/shop/network.yml"
+    network.write_text(network.read_text().replace("workloads:\n", "workloads:\n  web-2: {subnet: front}\n"))
+    job = yaml.safe_load((repository / ".gitlab-ci.yml").read_text())["test"]
+    run(repository, "\n".join(job["script"]), CI_MERGE_REQUEST_TARGET_BRANCH_NAME="main", **job["variables"])
+    changes, page = ((repository / path).read_text() for path in job["artifacts"]["paths"])
+    assert [line.split(",")[0].strip() for line in changes.splitlines() if ": + " in line] == ["shop: + workload web-2"]
+    assert "Expectations met: 5, with real packets" in changes
+    assert "web-2" in page
 
 
 def test_github(repository: Path) -> None:
     """The rule for the database has a wrong port."""
     network = repository / "documents/shop/network.yml"
     network.write_text(network.read_text().replace("5432", "3306"))
-    (_checkout, step) = yaml.safe_load((repository / ".github/workflows/test.yml").read_text())["jobs"]["test"]["steps"]
-    with pytest.raises(
-        AssertionError,
-        match=r"the website reaches its database: allow expected, but web-1 to db-1: dropped\. No rule of db-1's",
-    ):
-        run(repository, step["run"])
+    job = yaml.safe_load((repository / ".github/workflows/test.yml").read_text())["jobs"]["test"]
+    _checkout, step, _upload = job["steps"]
+    with pytest.raises(AssertionError, match=r"(?s)the website reaches its database.*No rule of db-1's"):
+        run(repository, f"set -o pipefail\n{step['run']}", GITHUB_BASE_REF="main", **job["env"])
+    assert not (repository / "overview.html").exists()

@@ -130,6 +130,7 @@ INVENTORY = {name for path in ROOT.glob("roles/*/defaults/main.yml") for name in
 INVENTORY |= {row[0].strip("`") for row in _table("docs/guides/deploy.md", "Shared variables")} | {
     "ovn_controller_encap",
     "ovn_daemon",
+    "ovn_scratch_environment",  # a fact of the ovn_scratch role
 }
 AWX = ROOT / "examples" / "awx"
 SURVEYS = load_yaml((AWX / "surveys.yml").read_text())["surveys"]

@@ -9,12 +9,29 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
+    env:
+      ANSIBLE_DISPLAY_OK_HOSTS: "false"
+      ANSIBLE_DISPLAY_SKIPPED_HOSTS: "false"
     steps:
       - uses: actions/checkout@v7
-      - run: |
+      - shell: bash
+        run: |
           sudo apt-get update
           sudo apt-get install --yes --no-install-recommends openvswitch-switch ovn-central ovn-host
           pipx install ansible-core
           pipx inject ansible-core ovs netaddr
           ansible-galaxy collection install northbound.ovn # not on Galaxy yet: name your clone instead, as git+URL
-          ansible-playbook test.yml
+          work=$(mktemp -d)
+          git fetch origin "$GITHUB_BASE_REF"
+          git archive FETCH_HEAD | tar -x -C "$work"
+          ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site ovn_documents=$work/documents" -e '{ovn_expectations: []}' > "$work/log" ||
+            echo "The target branch cannot be applied, so all networks are listed as new." > changes.txt
+          rm -f overview.html
+          ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" | tee -a changes.txt
+      - uses: actions/upload-artifact@v7
+        if: always() # the list of changes also names what failed
+        with:
+          name: network
+          path: |
+            changes.txt
+            overview.html

@@ -1,9 +1,9 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The daemons of a copy of the network.
+"""The daemons of a sandbox or a scratch site.
 
-They cannot change the host's network, end with the task, and leave no files behind.
+They cannot change the host's network. Those of a sandbox end with the task, and leave no files behind.
 """
 
 from __future__ import annotations
@@ -56,15 +56,16 @@ class Daemons:
 
     :param run: `run_command` of a module.
     :param deadline: `time.monotonic()` until which the programs must respond.
+    :param folder: an existing directory to use instead, which is not removed.
     """
 
-    def __init__(self, run: Callable[..., Any], deadline: float) -> None:
+    def __init__(self, run: Callable[..., Any], deadline: float, folder: str = "") -> None:
         self.deadline = deadline
         self._run = run
         self._logs: dict[int, str] = {}
         self._inner: list[Daemons] = []
         self._watched = 0.0
-        self._shell = Shell(run, "ovn-twin", ["sh", "-c", _ISOLATE, "sh"])
+        self._shell = Shell(run, "ovn-twin", ["sh", "-c", _ISOLATE, "sh"], folder)
         self.folder = self._shell.folder
         if self._shell.ask('echo "$OVN_NOT_ISOLATED"\n'):
             self.close()
@@ -75,7 +76,7 @@ class Daemons:
                 ),
                 remedy="install unshare and setpriv (util-linux), or run the task without root privileges",
             )
-        if len(self.folder) > _PATH:
+        if not folder and len(self.folder) > _PATH:
             self.close()
             error = DaemonFailed(
                 f"the path {self.folder} is too long for sockets",
@@ -154,15 +155,16 @@ class Daemons:
             if not is_running(pid):
                 raise self.failed(pid)
 
-    def start(self, folder: str, *commands: Sequence[str]) -> int:
+    def start(self, folder: str, *commands: Sequence[str], name: str = "") -> int:
         """Start a program in the foreground, and return its process ID.
 
         :param folder: the directory for its sockets and its log.
         :param commands: the program, after those that must succeed before.
+        :param name: its name in errors and for its log; by default the program's.
         """
         *before, program = map(shlex.join, commands)
-        log = f"{folder}/{os.path.basename(commands[-1][0])}.log"
-        directories = " ".join(f"{name}_RUNDIR={shlex.quote(folder)}" for name in ("OVS", "OVN"))
+        log = f"{folder}/{name or os.path.basename(commands[-1][0])}.log"
+        directories = " ".join(f"{project}_RUNDIR={shlex.quote(folder)}" for project in ("OVS", "OVN"))
         steps = " && ".join([f"export {directories}", *before, f"exec nice -n {_NICE} {program}"])
         in_background = f"(echo 1000 >/proc/self/oom_score_adj; {steps}) >{shlex.quote(log)} 2>&1 &"
         pid = int(self._shell.ask(f'{in_background} daemons="$daemons $!"; echo $!\n'))
@@ -213,6 +215,10 @@ class Daemons:
                         return True
         return False
 
+    def detach(self, paths: Sequence[str]) -> None:
+        """Keep the programs running after the task, until one of them ends or one of the paths disappears."""
+        self._shell.detach([*paths, *map(_executable_of, self._logs)])
+
     def close(self) -> None:
         """End all programs and remove their files."""
         self._shell.close()
@@ -232,6 +238,11 @@ def _end(log: str) -> str:
     return ""
 
 
+def _executable_of(pid: int) -> str:
+    """Return a path that exists while a program runs. An ended one remains a process until its parent waits for it."""
+    return f"/proc/{pid}/exe"
+
+
 def is_running(pid: int) -> bool:
-    """Return whether a program runs. One that has ended remains a process without a file until its parent ends."""
-    return os.path.exists(f"/proc/{pid}/exe")
+    """Return whether a program runs."""
+    return os.path.exists(_executable_of(pid))

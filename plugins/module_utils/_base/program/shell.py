@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A shell with a temporary directory.
 
-It ends its processes and removes the directory when the task ends, however it ends.
+It ends its processes and removes the directory when the task ends, however it ends. Only `detach` lets them outlive the
+task.
 """
 
 from __future__ import annotations
@@ -25,8 +26,8 @@ setsid "$@" sh <$commands >$answers 2>/dev/null &
 # The shell runs the commands that it reads. Its input ends when this process closes it, or is killed.
 # If it cannot create the directory, it ends without an answer, which `ask` reports.
 _BEGIN = """trap '' HUP INT TERM
-folder=$(mktemp -d {template}) || exit
-trap 'exec 2>/dev/null; kill -KILL $daemons $(cat "$folder/{pidfile}"); wait; rm -rf "$folder"' EXIT
+folder=$({create}) || exit
+trap 'exec 2>/dev/null; kill -KILL $daemons $(cat "$folder/{pidfile}"); wait; {remove} "$folder"' EXIT
 echo "$folder"
 """
 PIDFILE = "detached.pid"  # of a daemon that is not a child of the shell
@@ -49,10 +50,11 @@ class Shell:
     :param run: `run_command` of a module.
     :param name: the beginning of the directory's name.
     :param wrapper: the command that starts the shell.
+    :param folder: an existing directory to use instead, which the shell does not remove.
     """
 
-    def __init__(self, run: Callable[..., Any], name: str, wrapper: Sequence[str] = ()) -> None:
-        self._parent = os.environ.get("TMPDIR") or "/tmp"
+    def __init__(self, run: Callable[..., Any], name: str, wrapper: Sequence[str] = (), folder: str = "") -> None:
+        self._parent = folder or os.environ.get("TMPDIR") or "/tmp"
         shell_input, commands = os.pipe()
         answers, shell_output = os.pipe()
         run(
@@ -64,8 +66,12 @@ class Shell:
         self._commands = os.fdopen(commands, "w")
         self._answers = os.fdopen(answers)
         template = shlex.quote(f"{self._parent}/{name}-XXXXXX")  # for mktemp
+        if folder:
+            begin = _BEGIN.format(create=f"printf %s {shlex.quote(folder)}", remove=":", pidfile=PIDFILE)
+        else:
+            begin = _BEGIN.format(create=f"mktemp -d {template}", remove="rm -rf", pidfile=PIDFILE)
         try:
-            self.folder = self.ask(_BEGIN.format(template=template, pidfile=PIDFILE))
+            self.folder = self.ask(begin)
         except DaemonFailed:
             self.close()
             raise DaemonFailed(
@@ -94,6 +100,13 @@ class Shell:
             raise DaemonFailed(
                 f"the temporary directory {self._parent} has too little space", remedy=remedy, object=self._parent
             )
+
+    def detach(self, paths: Sequence[str]) -> None:
+        """Keep the processes running after the task, as long as all paths exist."""
+        condition = " && ".join(f"[ -e {shlex.quote(path)} ]" for path in paths)
+        self.ask(f"cd /; echo; while {condition}; do sleep 0.5; done\n")
+        self._commands.close()
+        self._answers.close()
 
     def close(self) -> None:
         """End the processes and remove the directory."""

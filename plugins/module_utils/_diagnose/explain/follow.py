@@ -16,6 +16,7 @@ from ..._ovn.southbound.chassis import chassis_info
 from ..._ovn.southbound.port_reasons import port_results
 from ..._ovn.southbound.ports import find_ports
 from ..._ovn.southbound.read import GLOBAL, native_rows
+from ..._ovn.southbound.scratch import is_scratch_site
 from ..._verify.reachability.outcomes import Tools
 from ..._verify.trace.causes import UnknownNeighbor
 from ..._verify.trace.corrections import STATIC_MACS
@@ -128,6 +129,7 @@ def _read_path(
         crossings=crossings,
         chassis=chassis,
         unmapped=_unmapped(southbound, [*exits, entrance], chassis),
+        is_scratch_site=not chassis and is_scratch_site(southbound),
     )
 
 

@@ -165,6 +165,7 @@ class ConnectionPath:
     :param entrance: `None` unless the sender is outside OVN.
     :param chassis: the chassis on the path, by name.
     :param unmapped: the physical networks on the path that no chassis has.
+    :param is_scratch_site: there are no chassis, so it is no fault that ports are unbound.
     """
 
     question: PathQuestion
@@ -183,6 +184,7 @@ class ConnectionPath:
     crossings: list[PhysicalHop]
     chassis: dict[str, PathChassis]
     unmapped: frozenset[str]
+    is_scratch_site: bool
 
     @property
     def sender(self) -> PathPort:

@@ -28,7 +28,7 @@ def receiver_is_down(path: ConnectionPath) -> Iterator[Fault]:
 def gateway_is_unusable(path: ConnectionPath) -> Iterator[Fault]:
     """Yield the gateways that no chassis has, or that a workload's chassis cannot reach."""
     for gateway in path.gateways:
-        if not gateway.chassis:
+        if not gateway.chassis and not path.is_scratch_site:
             text = f"No chassis has the gateway {gateway.name}."
             yield Fault(Code.GATEWAY_UNBOUND, text, " ".join(gateway.reasons), _how_to_bind_gateway(gateway))
         yield from redirection_lacks_mapping(path, gateway)
@@ -43,7 +43,7 @@ def _faults_of_port(path: ConnectionPath, port: PathPort) -> Iterator[Fault]:
             "If it should be in use, set enabled to true with northbound.ovn.logical_switch_port.",
             commands=enable("Logical_Switch_Port", port.name),
         )
-    if not port.is_bindable or port.is_up:
+    if not port.is_bindable or port.is_up or path.is_scratch_site:
         return
 
     seen = " ".join(port.reasons)

@@ -6,11 +6,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
+from typing import NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.mtu import ETHERNET, OVERHEAD, for_workloads, recorded_underlay
 from ..._ovn.southbound.read import items, native_rows, pairs
+from ..._ovn.southbound.scratch import is_scratch_site
 
 _CHASSIS = Select("Chassis", (), ("name", "encaps", "other_config"))
 _ENCAPS = Select("Encap", (), ("_uuid", "type", "ip"))
@@ -31,9 +32,11 @@ class ChassisNetworks(NamedTuple):
     cms_options: Sequence[str] = ()
 
 
-def read_chassis(southbound: Client) -> list[ChassisNetworks]:
-    """Return the chassis of this site, without those of other sites and hardware VTEPs."""
+def read_chassis(southbound: Client) -> Optional[list[ChassisNetworks]]:
+    """Return the chassis of this site, without those of other sites and hardware VTEPs; `None` for a scratch site."""
     rows, encaps, settings = native_rows(southbound, _CHASSIS, _ENCAPS, _IPSEC)
+    if not rows and is_scratch_site(southbound):
+        return None
     tunnels = {encap["_uuid"]: encap for encap in encaps if encap["type"] in OVERHEAD}
     encrypted = any(row["ipsec"] for row in settings)
     chassis = []

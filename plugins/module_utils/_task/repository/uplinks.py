@@ -93,5 +93,6 @@ def _read_uplink(client: Client, owner: str) -> _Uplink:
 def _is_unmapped(task: RepositoryTask, physical: str, gateways: Texts) -> bool:
     """Whether the Southbound shows that none of the gateway chassis has a physical network."""
     with suppress(OvsdbError), closing(southbound(task.params)) as client:
-        return not any(chassis.name in gateways and physical in chassis.networks for chassis in read_chassis(client))
+        chassis = read_chassis(client)
+        return chassis is not None and not any(host.name in gateways and physical in host.networks for host in chassis)
     return False

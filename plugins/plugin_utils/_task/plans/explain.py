@@ -56,6 +56,8 @@ def explain_question(question: Row) -> dict[str, Any]:
 def _why_no_packets(question: Row) -> str:
     if question["archive"]:
         return "this is an archive"
+    if question.get("is_scratch_site"):
+        return "a scratch site has no chassis"
     if question["check_mode"]:
         return "check mode"
     return "" if question["test_packet"] else "ovn_explain_test_packet is false"

@@ -44,6 +44,7 @@ class Run(NamedTuple):
     patterns: Sequence[Any]
     reads_role_defaults: bool = False
     changes_trial_site: bool = False
+    lacks_real_hosts: bool = False
 
 
 def inventory(
@@ -78,6 +79,8 @@ def _refusals(groups: Groups, run: Run) -> Iterator[str]:
             "ovn_take_over_trial is true. The trial inventory is only for health, overview, explain, backup, capture "
             "and collect. Replace it with the other inventory that take_over has written."
         )
+    if run.lacks_real_hosts:
+        yield "This playbook needs real hosts. A scratch site supports only apply, undo, drift, overview and explain."
     if run.has_pacemaker:
         yield "ovn_databases_mode is active-backup, which this playbook does not support."
     if run.lacks_host:

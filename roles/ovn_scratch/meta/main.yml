@@ -1,0 +1,15 @@
+---
+galaxy_info:
+  author: The northbound.ovn authors
+  description: OVN databases and ovn-northd for trials and tests, without root
+  license: GPL-3.0-or-later
+  min_ansible_version: "2.16"
+  platforms:
+    - name: Debian
+      versions: [bookworm, trixie, sid]
+    - name: Ubuntu
+      versions: [jammy, noble]
+    - name: EL
+      versions: ["9"]
+  galaxy_tags: [networking, ovn, testing]
+dependencies: []
