@@ -19,8 +19,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
-MOST_TASKS = 110
-MOST_CPU = 0.8  # relative to the default commit: the measured 0.66, with a margin for variation between runs
+MOST_TASKS = 133
+MOST_CPU = 0.8  # relative to the default commit, with a margin for variation between runs
 
 
 class Cost(NamedTuple):

@@ -3,4 +3,3 @@
 # file costs the collection's playbooks no task.
 - name: Gather the facts that the roles need
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/{{ 'nothing' if __ovn_in_playbook | default(false) else 'missing_facts' }}.yml"
-  tags: [always]

@@ -3,6 +3,7 @@
 - name: Find the missing facts
   ansible.builtin.set_fact:
     __ovn_names_missing: "{{ ansible_facts | northbound.ovn.plan('missing_facts', groups, hostvars) }}"
+  tags: [always]
 
 - name: Gather the missing facts
   ansible.builtin.include_tasks:
@@ -10,3 +11,4 @@
     apply:
       tags: [always]
   when: __ovn_names_missing.own or __ovn_names_missing.servers | length > 0
+  tags: [always]

@@ -1,3 +1,4 @@
 ---
 - name: Use the facts that the playbook has gathered
-  block: []
+  ansible.builtin.meta: noop
+  tags: [never] # Ansible warns about a file without tasks

@@ -11,5 +11,5 @@
     that: __ovn_relay_connected.rc == 0
     fail_msg: >-
       The relay does not reach the Southbound at {{ ovn_relay_sb_remotes | join(', ') }}. Check /var/log/ovn/ovsdb-server-sb-relay.log, and that a firewall
-      admits this host to port 16642.
+      admits this host to port 16642. To add a new relay to the port filter, run the ovn_firewall role on the ovn_central hosts.
     quiet: true

@@ -161,6 +161,16 @@ def test_override_that_other_roles_do_not_follow_warns(directory):
     assert "The chassis name of" not in outputs["shared name"]
 
 
+@pytest.mark.parametrize(("datapath", "is_refused"), [("netdev", True), ("system", False)])
+def test_ipsec_alone_checks_the_datapath(directory, datapath, is_refused):
+    program = directory / "ovs-vsctl"
+    program.write_text(f"#!/bin/sh\necho {datapath}\n")
+    program.chmod(0o755)
+    play = play_of("ovn_ipsec", {"ovn_ipsec": True}, environment={"PATH": f"{directory}:/usr/bin:/bin"})
+    output = run_plays(directory, {"ipsec": play})["ipsec"]
+    assert ("whose packets OVN cannot encrypt" in output, FAILED in output) == (is_refused, is_refused)
+
+
 def test_key_in_place_of_its_path_is_refused_and_not_printed(directory):
     plays = {role: play_of(role, {"ovn_tls_private_key": KEY}) for role in ROLES}
     for output in run_plays(directory, plays, options=["-vvv"]).values():
@@ -241,7 +251,7 @@ def test_chassis_of_databases_that_are_managed_elsewhere_needs_no_group(director
     play = play_of("ovn_controller", {"ovn_sb_remotes": ["ssl:127.0.0.1:6642"]}, vars=of_another_role)
     output = run_plays(directory, {"alone": play}, groups=[])["alone"]
     assert FAILED not in output
-    assert "group" not in output.replace("groups and variables", "")
+    assert not re.search(r"ovn_\w+ group", output)
 
 
 def test_free_strategy_is_refused(directory):
