@@ -16,10 +16,9 @@ from ..._base.ovsdb.commit import commit
 from ..._ovn.match.acl_terms import NO_DEFAULT, STOPS
 from ..._ovn.tables.declare import Entity
 from .current import Current
-from .desired import Desired, ListAction
+from .desired import Desired, ListAction, without_removed_entries
 from .expected import ExpectedRows
-from .list_entries import with_complete_lists, without_removed_entries
-from .plan import NEW, Plan, plan
+from .plan import NEW, Plan, plan, with_complete_lists
 from .read import read
 from .refuse import refuse_to_remove, refuse_unusable
 from .rules import problems_and_warnings, refuse_problems

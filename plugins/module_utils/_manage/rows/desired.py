@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import TYPE_CHECKING, Any, Callable, Optional
 
@@ -138,6 +138,19 @@ def desired(
         parent=_parent(entity, arguments),
         children=_inline(entity, arguments, path, matches, native),
         attachments=_attachments(entity, arguments),
+    )
+
+
+def without_removed_entries(desired: Desired) -> Desired:
+    """Return the part of a task that must refer to existing rows. An entry to remove can name a deleted one."""
+    if desired.list_action is not ListAction.REMOVE:
+        return desired
+    single = {child.option for child in desired.entity.children if child.single}
+    return replace(
+        desired,
+        columns={name: value for name, value in desired.columns.items() if not isinstance(value, list)},
+        children={option: rows for option, rows in desired.children.items() if option in single},
+        attachments={},
     )
 
 

@@ -21,24 +21,9 @@ from .pairing import match
 from .stored import canonical_or_raw
 
 
-def without_removed_entries(desired: Desired) -> Desired:
-    """Return the part of a task that must refer to existing rows. An entry to remove can name a deleted one."""
-    if desired.list_action is not ListAction.REMOVE:
-        return desired
-    single = {child.option for child in desired.entity.children if child.single}
-    return replace(
-        desired,
-        columns={name: value for name, value in desired.columns.items() if not isinstance(value, list)},
-        children={option: rows for option, rows in desired.children.items() if option in single},
-        attachments={},
-    )
-
-
-def with_complete_lists(desired: Desired, current: Current, schema: Schema) -> Desired:
+def complete_lists(desired: Desired, current: Current, row: StoredRow, schema: Schema) -> Desired:
     """Return the task that sets each list to its entries after the change. Remaining references are uuids."""
-    if desired.list_action is ListAction.REPLACE or current.row is None:
-        return desired
-    lists = _Lists(desired, current, current.row)
+    lists = _Lists(desired, current, row)
     columns = {name: lists.column(name, value) for name, value in desired.columns.items()}
     attachments = {}
     for option, names in desired.attachments.items():

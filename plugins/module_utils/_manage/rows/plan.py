@@ -14,7 +14,7 @@ from ..._base.ovsdb.schema import Named, Schema
 from ..._ovn.tables.declare import Child, Entity, Parent
 from .compare import RowComparison
 from .current import Current, StoredRow
-from .desired import Desired, within
+from .desired import Desired, ListAction, within
 from .names import with_names
 from .operations import Operation, changed_values, delete, mutate, unchanged, update_references, writes
 from .other_owners import refuse_change, refuse_removal
@@ -62,6 +62,15 @@ def plan(desired: Desired, current: Current, schema: Schema, present: bool = Tru
             raise SchemaMismatch(problem, table=desired.entity.table)
         desired = completed(desired, current.row, current.warnings)
     return Planner(desired, current, schema).plan(present)
+
+
+def with_complete_lists(desired: Desired, current: Current, schema: Schema) -> Desired:
+    """Return the desired row to plan for a task that can add or remove single entries."""
+    if desired.list_action is ListAction.REPLACE or current.row is None:
+        return desired
+    from .list_entries import complete_lists
+
+    return complete_lists(desired, current, current.row, schema)
 
 
 class Planner:

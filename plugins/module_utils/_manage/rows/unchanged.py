@@ -17,9 +17,8 @@ from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Entity
 from .current import Current
-from .desired import OTHERS, Desired, as_stored, desired, is_whole_map, valid_or_stored
-from .list_entries import with_complete_lists, without_removed_entries
-from .plan import Plan, Planner
+from .desired import OTHERS, Desired, as_stored, desired, is_whole_map, valid_or_stored, without_removed_entries
+from .plan import Plan, Planner, with_complete_lists
 from .read import find
 
 KNOWN = "the existing row already has this problem"
