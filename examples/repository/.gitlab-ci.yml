@@ -19,8 +19,10 @@ test:
       ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site ovn_documents=$work/documents" -e '{ovn_expectations: []}' > "$work/log"
       || echo "The target branch cannot be applied, so all networks are listed as new." > changes.txt
     - rm -f overview.html
-    - ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" | tee -a changes.txt
+    - >-
+      ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" -e '{ovn_expectations: []}' | tee -a changes.txt
+    - ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site"
   artifacts:
-    when: always # the list of changes also names what failed
+    when: always # reviewers also need the changes if an expectation fails
     expose_as: network
     paths: [changes.txt, overview.html]

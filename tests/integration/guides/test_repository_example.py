@@ -36,10 +36,10 @@ def test_gitlab(repository: Path) -> None:
     network = repository / "documents/shop/network.yml"
     network.write_text(network.read_text().replace("workloads:\n", "workloads:\n  web-2: {subnet: front}\n"))
     job = yaml.safe_load((repository / ".gitlab-ci.yml").read_text())["test"]
-    run(repository, "\n".join(job["script"]), CI_MERGE_REQUEST_TARGET_BRANCH_NAME="main", **job["variables"])
+    output = run(repository, "\n".join(job["script"]), CI_MERGE_REQUEST_TARGET_BRANCH_NAME="main", **job["variables"])
     changes, page = ((repository / path).read_text() for path in job["artifacts"]["paths"])
     assert [line.split(",")[0].strip() for line in changes.splitlines() if ": + " in line] == ["shop: + workload web-2"]
-    assert "Expectations met: 5, with real packets" in changes
+    assert "Expectations met: 5, with real packets" in output
     assert "web-2" in page
 
 
@@ -51,4 +51,4 @@ def test_github(repository: Path) -> None:
     _checkout, step, _upload = job["steps"]
     with pytest.raises(AssertionError, match=r"(?s)the website reaches its database.*No rule of db-1's"):
         run(repository, f"set -o pipefail\n{step['run']}", GITHUB_BASE_REF="main", **job["env"])
-    assert not (repository / "overview.html").exists()
+    assert "3306" in (repository / "changes.txt").read_text()

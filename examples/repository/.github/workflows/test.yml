@@ -27,9 +27,10 @@ jobs:
           ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site ovn_documents=$work/documents" -e '{ovn_expectations: []}' > "$work/log" ||
             echo "The target branch cannot be applied, so all networks are listed as new." > changes.txt
           rm -f overview.html
-          ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" | tee -a changes.txt
+          ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" -e '{ovn_expectations: []}' | tee -a changes.txt
+          ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site"
       - uses: actions/upload-artifact@v7
-        if: always() # the list of changes also names what failed
+        if: always() # reviewers also need the changes if an expectation fails
         with:
           name: network
           path: |
