@@ -22,7 +22,7 @@ from .compile import SiteFacts, mtu_of
 from .destinations import inside_subnets
 from .dns import reply_sizes
 from .model import DesiredNetwork, Segment, Uplink
-from .raw import raw_routes
+from .raw_rows import raw_routes
 
 _UDP_HEADERS = {4: 28, 6: 48}  # bytes, with the IP header
 

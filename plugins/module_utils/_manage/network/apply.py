@@ -37,19 +37,18 @@ from .advice import (
 )
 from .chassis import ChassisNetworks, gateways_for, tunnel_mtu
 from .choices import AddressSpace, Holdings, choose, choose_gateways
-from .compilation import Compilation
-from .compile import Physical, SiteFacts, compile_network
+from .compile import Compilation, SiteFacts, compile_network
 from .earlier_subnets import keep_health_check_sources, renamed_switches, with_earlier_gateways
-from .external_dhcp import filtered_server_warnings, unknown_address_warnings
+from .external_dhcp_checks import filtered_server_warnings, unknown_address_warnings
 from .generated_names import new_names, repairs
 from .guard import prune_limit
 from .holdings import holdings_of
 from .listener_advice import listener_warnings
 from .model import DesiredNetwork
 from .neighbors import routed_twice, shared_segments
-from .others import Others
-from .peer_snat import public_addresses
-from .peering import Peering, changed_sets_of_peers, new_public_addresses, read_peering
+from .others import Others, Physical
+from .peer_snat import changed_sets_of_peers, new_public_addresses, public_addresses
+from .peering import Peering, read_peering
 from .raw import SourcedDocument
 from .results import network_results
 from .rule_advice import rule_warnings
@@ -168,7 +167,7 @@ class _Attempt:
         self.nodes = nodes(rows.document, problems)
         problems.raise_if_any()
         public = new_public_addresses(network, choices, rows)
-        sets_of_peers = changed_sets_of_peers(network, peering, public_addresses(stored), public)
+        sets_of_peers = changed_sets_of_peers(network, peering.networks, public_addresses(stored), public)
         self.nodes += nodes({"address_sets": sets_of_peers}, problems)
 
         self.compiled = Compilation(stored, holdings, network, choices, site, rows)

@@ -14,7 +14,7 @@ from ..._base.addresses import parse_numbers, text_of, version_of_text
 from ..._base.errors import InvalidValue
 from .model import Balancer, DesiredNetwork, Link, Segment, Subnet
 from .pool import AddressPool, Need, digest
-from .raw import raw_addresses
+from .raw_rows import raw_addresses
 
 Key = tuple[str, str]  # one of `SavedKeys`, and the name of the entry
 AddressSpace = Union[Segment, str]  # a physical network, or the name of a subnet

@@ -19,18 +19,21 @@ from ..._base.errors import InvalidValue
 from ..._ovn import marks
 from ..._ovn.mtu import ETHERNET
 from ..._ovn.network.names import RowNames
+from ..._ovn.network.stored import StoredNetwork
 from ..._ovn.routes import RouterRows
 from ..._ovn.tables.releases import Version
 from ..._ovn.tables.safe_defaults import only_safe
 from ..security_groups.text import Row
 from .balancers import add_balancers
-from .choices import UPLINK, Choices, mac_of
+from .choices import UPLINK, Choices, Holdings, mac_of
 from .dhcp import dhcpv4_options, dhcpv6_options, router_advertisements
 from .dns import is_within_limits, records
 from .external_dhcp import external_dhcp_acls
 from .filters import add_filters
 from .model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload
-from .peer_rows import PeerLink, add_peers
+from .others import Physical
+from .peer_rows import add_peers
+from .peer_sides import PeerLink
 from .peer_snat import addresses_of_peers
 from .policies import add_anti_spoofing, policies
 from .rate_limits import add_rate_limits
@@ -44,18 +47,6 @@ _ROUTER_OPTIONS = {
 }
 _DNS_OPTIONS = {"ovn-owned": "true"}  # a name without IPv4 gets an answer at once
 _LINK_LOCAL = "fe80::/64"
-
-
-class Physical(NamedTuple):
-    """The switch of a physical network.
-
-    :param localnet: the name of its localnet port if networks share the switch; `None` if it is a provider's.
-    :param segment: where this port leads.
-    """
-
-    switch: str
-    localnet: Optional[str]
-    segment: Segment
 
 
 class SiteFacts(NamedTuple):
@@ -72,6 +63,17 @@ class SiteFacts(NamedTuple):
     release: Version
     foreign: RouterRows
     links: Mapping[str, PeerLink]
+
+
+class Compilation(NamedTuple):
+    """A network before a task (`stored`, `holdings`), and after it."""
+
+    stored: StoredNetwork
+    holdings: Holdings
+    network: DesiredNetwork
+    choices: Choices
+    site: SiteFacts
+    rows: SourcedDocument
 
 
 def compile_network(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> SourcedDocument:

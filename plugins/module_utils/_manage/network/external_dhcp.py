@@ -1,39 +1,14 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Subnets whose guests get their addresses from the physical network's DHCP server and router. Pure."""
+"""The ACLs of subnets whose guests get their addresses from a DHCP server of the physical network. Pure."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from typing import Optional
+from collections.abc import Sequence
 
-from ..._base.addresses import link_local_number, text_of, version_of
-from ..._base.errors import few
-from ..._ovn.network.rule_marks import record_of
-from ..._ovn.network.rule_records import EndKind, RuleEnd
-from ..._ovn.values import InvalidPolicy, expect
-from ..security_groups.security_groups import traffic_of
 from ..security_groups.text import Row, one_of
 from .acls import ABOVE_REFUSALS, acl, after_balancers
-from .model import DesiredNetwork, Subnet, Workload
-
-
-def existing_addresses(subnet: Subnet, mac: Optional[str], pinned: list[int], place: str) -> list[int]:
-    """Return the addresses that a guest gets, since we must choose none. SLAAC derives one from the MAC address."""
-    versions = set(map(version_of, pinned))
-    if mac is None or 4 not in versions:
-        raise InvalidPolicy(
-            f"needs mac and an IPv4 address, because {subnet.key} has its own DHCP server",
-            option=place,
-            remedy="reserve an address there, and set both",
-        )
-    if 6 in versions or 6 not in subnet.cidrs:
-        return pinned
-    prefix = subnet.cidrs[6]
-    expect(prefix.text.endswith("/64"), f"{place}.address", "needs an IPv6 address too, because SLAAC requires a /64")
-    interface_id = link_local_number(int(mac.replace(":", ""), 16)) % 2**64
-    return [*pinned, prefix.first + interface_id]
 
 
 def external_dhcp_acls(servers: Sequence[str], has_ipv6: bool) -> list[Row]:
@@ -49,61 +24,3 @@ def external_dhcp_acls(servers: Sequence[str], has_ipv6: bool) -> list[Row]:
             acl("to-lport", ABOVE_REFUSALS, "allow", "ip6.src == fe80::/10 && udp.src == 547 && udp.dst == 546")
         )
     return acls
-
-
-def filtered_server_warnings(network: DesiredNetwork) -> Iterator[str]:
-    """Warn about a DHCP server that is a workload itself, and lacks rules. An audit does not log its broadcasts."""
-    for workload in network.workloads.values():
-        if not workload.subnet.dhcp_servers or not workload.groups:
-            continue
-        is_server = any(text_of(address) in workload.subnet.dhcp_servers for address in workload.pinned)
-        if not is_server:
-            continue
-        receives_requests = _allows_any_peer(network, workload, incoming=True, udp_port=67)
-        sends_replies = _allows_any_peer(network, workload, incoming=False, udp_port=68)
-        if not (receives_requests and sends_replies):
-            yield (
-                f"{workload.key}: is the DHCP server of {workload.subnet.key}, but its security groups may block "
-                "leases; allow {direction: ingress, protocol: udp, ports: [67]} and "
-                "{direction: egress, protocol: udp, ports: [68]}, without from or to"
-            )
-
-
-def _allows_any_peer(network: DesiredNetwork, workload: Workload, incoming: bool, udp_port: int) -> bool:
-    """Whether a rule also covers clients that have no IPv4 address yet."""
-    for rule in network.all_rules():
-        if rule.group not in workload.groups or not rule.is_plain:
-            continue
-        traffic = traffic_of(rule.plain_part(), rule.group)
-        if traffic.peers and "0.0.0.0/0" not in traffic.peers:
-            continue
-        if traffic.incoming == incoming and 4 in traffic.versions and traffic.covers("udp", udp_port):
-            return True
-    return False
-
-
-def unknown_address_warnings(network: DesiredNetwork) -> Iterator[str]:
-    """Warn about rules that name a guest which may choose addresses itself."""
-    choosers = list(filter(_may_choose_addresses, network.workloads.values()))
-    if not choosers:
-        return
-    for rule in network.all_rules():
-        record = record_of(rule.group, rule.written)
-        named = [workload.name for workload in choosers if _ends_for(workload) & (record.ends | record.excepted)]
-        if named:
-            yield (
-                f"{rule.key}: may not recognize {few(named)}, whose port_security allows addresses that OVN does not "
-                "know; give the guest fixed addresses, or name its subnet in the rule"
-            )
-
-
-def _may_choose_addresses(workload: Workload) -> bool:
-    if not workload.subnet.dhcp_servers:
-        return False
-    if workload.permitted is None:
-        return True
-    return any("/" in word and not word.startswith("fe80:") for word in workload.permitted)
-
-
-def _ends_for(workload: Workload) -> set[RuleEnd]:
-    return {RuleEnd(EndKind.WORKLOAD, workload.name), *(RuleEnd(EndKind.GROUP, group) for group in workload.groups)}

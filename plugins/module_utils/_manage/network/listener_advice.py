@@ -17,7 +17,7 @@ from .choices import Choices
 from .excepted_listeners import leaking_ports
 from .listeners import EgressRule, Listener, Senders, own_listeners, peer_listeners, senders_of
 from .model import Balancer, DesiredNetwork, Rule
-from .peer_rows import PeerLink
+from .peer_sides import PeerLink
 from .phrases import ports_text
 from .rule_addresses import RuleAddresses
 from .values import PROTOCOLS

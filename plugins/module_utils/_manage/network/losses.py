@@ -24,7 +24,7 @@ from ..._ovn.network.rule_text import rule_text
 from ..._ovn.network.stored import listeners_of
 from ..._ovn.values import listed
 from ..security_groups.text import Row
-from .compilation import Compilation
+from .compile import Compilation
 from .earlier_subnets import earlier_names
 from .excepted_listeners import closed_listeners
 from .guard import removed_workloads

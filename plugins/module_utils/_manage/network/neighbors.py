@@ -16,9 +16,8 @@ from ..._ovn.network.row_marks import SubnetMarks, subnet_marks
 from ..._ovn.network.rows import SWITCHES
 from ..._ovn.network.stored import StoredNetwork
 from ..._ovn.southbound.read import native_rows
-from .compile import Physical
 from .model import DesiredNetwork, segment_of
-from .others import Others
+from .others import Others, Physical
 
 
 def shared_segments(network: DesiredNetwork, stored: StoredNetwork, others: Others) -> Iterator[str]:

@@ -27,7 +27,6 @@ from ..._ovn.tables.priorities import GatewayMember
 from ..._ovn.values import listed
 from ..rows.operations import Operation
 from .choices import AddressSpace
-from .compile import Physical
 from .model import DesiredNetwork, Segment
 
 _LOCALNET = ("_uuid", "name", "options", "tag_request", "tag", "external_ids")
@@ -44,6 +43,18 @@ _IN_ROUTER = {
     "ports": Select("Logical_Router_Port", (), ("networks",)),
     "static_routes": Select("Logical_Router_Static_Route", (), ("nexthop",)),
 }
+
+
+class Physical(NamedTuple):
+    """The switch of a physical network.
+
+    :param localnet: the name of its localnet port if networks share the switch; `None` if it is a provider's.
+    :param segment: where this port leads.
+    """
+
+    switch: str
+    localnet: Optional[str]
+    segment: Segment
 
 
 class _Exit(NamedTuple):

@@ -16,8 +16,8 @@ from ..._ovn.tables.releases import Version
 from . import values
 from .destinations import behind_peer
 from .model import DesiredNetwork, Peer
-from .peer_rows import PeerLink, offered_balancers
-from .peer_sides import PeerSide
+from .peer_rows import offered_balancers
+from .peer_sides import PeerLink, PeerSide
 from .peer_snat import public_addresses
 
 

@@ -19,7 +19,7 @@ from ..._ovn.network.rule_marks import record_of
 from ..._ovn.network.rule_records import EndKind, RuleRecord
 from ..._ovn.network.rule_text import rule_title
 from .choices import Choices
-from .compilation import Compilation
+from .compile import Compilation
 from .destinations import inside_subnets
 from .model import DesiredNetwork, Peer
 from .peer_sides import PeerSide

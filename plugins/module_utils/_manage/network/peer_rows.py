@@ -11,7 +11,6 @@ two ports, so it does not matter which one comes second.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import NamedTuple, Optional
 
 from ..._base.addresses import SubnetRange, link_local, text_of, version_of
 from ..._ovn import marks
@@ -20,23 +19,8 @@ from ..security_groups.text import Row
 from .choices import Choices, mac_of
 from .dns import records_for_peer
 from .model import Balancer, DesiredNetwork, Peer, Subnet
-from .peer_sides import PeerSide
+from .peer_sides import PeerLink, PeerSide
 from .raw import SourcedDocument
-
-LINK_SIZE = 4  # addresses
-
-
-class PeerLink(NamedTuple):
-    """The link to a peer.
-
-    :param first_address: that of its IPv4 subnet.
-    :param other_side: `None` while the peer does not name this network.
-    :param used_balancers: the names of the rows of one side that the other's switches have before the task.
-    """
-
-    first_address: int
-    other_side: Optional[PeerSide]
-    used_balancers: set[str]
 
 
 def add_peers(

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from typing import NamedTuple, Optional
 
 from ..._base.ovsdb.client import Select
 from ..._ovn.network.peer_consents import PeerConsent
@@ -15,6 +15,7 @@ from ..._ovn.network.rows import SWITCHES, marked_by
 from ..._ovn.network.stored import StoredNetwork
 from ..topology.claims import Claim
 
+LINK_SIZE = 4  # addresses
 _PUBLIC_ADDRESSES = {"Address_Set": ("name", "addresses"), "NAT": ("external_ip",), "Load_Balancer": ("vips",)}
 
 
@@ -46,6 +47,19 @@ class PeerSide(NamedTuple):
     def offered(self) -> list[str]:
         """Its load balancers that this network may use."""
         return [name for name in self.consent.offered if name in self.network.balancers]
+
+
+class PeerLink(NamedTuple):
+    """The link to a peer.
+
+    :param first_address: that of its IPv4 subnet.
+    :param other_side: `None` while the peer does not name this network.
+    :param used_balancers: the names of the rows of one side that the other's switches have before the task.
+    """
+
+    first_address: int
+    other_side: Optional[PeerSide]
+    used_balancers: set[str]
 
 
 def joint_references(network: StoredNetwork, peer: StoredNetwork) -> set[Claim]:

@@ -15,9 +15,13 @@ from typing import Optional
 
 from ..._base.address_ranges import AddressRanges
 from ..._base.addresses import ips_of, version_of_text
-from ..._ovn.network.stored import StoredNetwork
+from ..._ovn.network.stored import StoredNetwork, listeners_of
+from ..._ovn.values import listed
 from ..security_groups.text import Row
+from .choices import UPLINK, Choices
+from .model import DesiredNetwork
 from .peer_sides import PeerSide
+from .raw import SourcedDocument
 
 
 def public_addresses(stored: StoredNetwork) -> set[str]:
@@ -65,3 +69,33 @@ def _needing_snat(source: str, link_cidrs: Iterable[str], destinations: Iterable
     if not AddressRanges.of_texts([source]) & AddressRanges.of_texts(link_cidrs):
         return set()
     return {address for address in destinations if version_of_text(address) == version_of_text(source)}
+
+
+def changed_sets_of_peers(
+    network: DesiredNetwork, peers: Iterable[StoredNetwork], old: set[str], new: set[str]
+) -> list[Row]:
+    """Return the peers' address sets that must follow this network's public addresses from `old` to `new`."""
+    rows: list[Row] = []
+    for other in peers:
+        link_cidrs = []
+        if other.name in network.peers and network.name in other.consents:
+            link_cidrs = [cidr.text for cidr in network.peers[other.name].cidrs]
+        rows += sets_of_peer(other, link_cidrs, old, new)
+    return rows
+
+
+def new_public_addresses(network: DesiredNetwork, choices: Choices, rows: SourcedDocument) -> set[str]:
+    """Return what `public_addresses` will return after the task. The rows must be valid."""
+    if network.uplink is None:
+        return set()
+    addresses = list(choices.addresses[UPLINK])
+    for router in rows.document["logical_routers"]:
+        rules = [rule for rule in listed(router.get("nat")) if rule.get("type") == "dnat_and_snat"]
+        addresses += [str(rule.get("external_ip")) for rule in rules]
+    for balancer in listed(rows.document.get("load_balancers")):
+        addresses += [listener.address for listener in listeners_of(balancer)]
+    inside = []
+    for subnet in network.subnets.values():
+        if not subnet.segment:
+            inside += [cidr.text for cidr in subnet.cidrs.values()]
+    return outside_of(inside, addresses)

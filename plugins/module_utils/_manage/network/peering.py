@@ -15,19 +15,14 @@ from ..._ovn.network.names import RowNames
 from ..._ovn.network.read import read_stored_network
 from ..._ovn.network.row_marks import peer_name
 from ..._ovn.network.rows import ROUTER_PORTS
-from ..._ovn.network.stored import StoredNetwork, listeners_of
+from ..._ovn.network.stored import StoredNetwork
 from ..._ovn.southbound.read import Row, native_of
 from ..._ovn.tables.columns import OWNER_KEY
-from ..._ovn.values import listed
 from ..rows.operations import Operation
 from ..topology.claims import Claim, Claims
-from .choices import UPLINK, Choices
 from .model import DesiredNetwork, Peer
-from .peer_rows import LINK_SIZE, PeerLink
-from .peer_sides import PeerSide, joint_references, peer_selects
-from .peer_snat import outside_of, sets_of_peer
+from .peer_sides import LINK_SIZE, PeerLink, PeerSide, joint_references, peer_selects
 from .pool import digest
-from .raw import SourcedDocument
 
 _PORT = Select(ROUTER_PORTS, (), ("name", "networks", "external_ids"))
 # Links have addresses from 169.254.1.0 to 169.254.168.255, which is below that of metadata services.
@@ -78,17 +73,6 @@ def read_peering(client: Client, network: DesiredNetwork, stored: StoredNetwork)
         links[name] = PeerLink(addresses[name], side, used_balancers)
         switches.update(side.switches if side else ())
     return Peering(links, others, frozenset(references), frozenset(switches), guards)
-
-
-def changed_sets_of_peers(network: DesiredNetwork, peering: Peering, old: set[str], new: set[str]) -> list[Row]:
-    """Return the peers' address sets that must follow this network's public addresses from `old` to `new`."""
-    rows: list[Row] = []
-    for other in peering.networks:
-        link_cidrs = []
-        if other.name in network.peers and network.name in other.consents:
-            link_cidrs = [cidr.text for cidr in network.peers[other.name].cidrs]
-        rows += sets_of_peer(other, link_cidrs, old, new)
-    return rows
 
 
 def _link_addresses(network: DesiredNetwork, ports: Mapping[str, Row]) -> dict[str, int]:
@@ -148,20 +132,3 @@ def _refuse_second_use(peer: Peer, address: int, addresses: Mapping[str, int]) -
                 option=peer.key,
                 remedy="remove this peering from both networks, and add it again",
             )
-
-
-def new_public_addresses(network: DesiredNetwork, choices: Choices, rows: SourcedDocument) -> set[str]:
-    """Return what `public_addresses` will return after the task. The rows must be valid."""
-    if network.uplink is None:
-        return set()
-    addresses = list(choices.addresses[UPLINK])
-    for router in rows.document["logical_routers"]:
-        rules = [rule for rule in listed(router.get("nat")) if rule.get("type") == "dnat_and_snat"]
-        addresses += [str(rule.get("external_ip")) for rule in rules]
-    for balancer in listed(rows.document.get("load_balancers")):
-        addresses += [listener.address for listener in listeners_of(balancer)]
-    inside = []
-    for subnet in network.subnets.values():
-        if not subnet.segment:
-            inside += [cidr.text for cidr in subnet.cidrs.values()]
-    return outside_of(inside, addresses)

@@ -24,7 +24,7 @@ from .acls import among
 from .choices import Choices
 from .destinations import behind_peer
 from .model import DesiredNetwork, Peer, Uplink, Workload
-from .raw import raw_routes
+from .raw_rows import raw_routes
 
 # These priorities are below the policies that a user adds.
 _OWN_REPLY = 4

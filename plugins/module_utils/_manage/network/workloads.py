@@ -9,14 +9,13 @@ from collections.abc import Collection, Iterable, Mapping
 from functools import partial
 from typing import Any, NamedTuple, Optional
 
-from ..._base.addresses import SubnetRange, subnet_of, text_of, version_of
+from ..._base.addresses import SubnetRange, link_local_number, subnet_of, text_of, version_of
 from ..._ovn.mistakes import AlreadyReported
 from ..._ovn.name_ranges import has_range
 from ..._ovn.tables.forms import BOOLEANS
 from ..._ovn.values import InvalidPolicy, excerpt, expect, flag, listed
 from . import values
 from .entry import OptionMistakes, OptionReader, readable
-from .external_dhcp import existing_addresses
 from .keys import BackendKeys, BalancerKeys, WorkloadKeys
 from .model import Balancer, Link, Subnet, Uplink, Workload
 
@@ -97,7 +96,7 @@ def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[
     if entry.has_mistakes or subnet is None:
         raise AlreadyReported
     if subnet.dhcp_servers:
-        pinned = existing_addresses(subnet, mac, pinned or [], entry.place)
+        pinned = _addresses_from_external_dhcp(subnet, mac, pinned or [], entry.place)
     workload = Workload(
         name=name,
         key=entry.place,
@@ -353,3 +352,20 @@ def _inside_versions(inside: Subnet, backend_subnets: Iterable[Subnet], place: s
         versions = [version for version in versions if version in subnet.cidrs]
         expect(bool(versions), f"{place}.to", f"{subnet.key} has no IP version in common with {inside.key}")
     return versions
+
+
+def _addresses_from_external_dhcp(subnet: Subnet, mac: Optional[str], pinned: list[int], place: str) -> list[int]:
+    """Return the addresses that a guest gets, since we must choose none. SLAAC derives one from the MAC address."""
+    versions = set(map(version_of, pinned))
+    if mac is None or 4 not in versions:
+        raise InvalidPolicy(
+            f"needs mac and an IPv4 address, because {subnet.key} has its own DHCP server",
+            option=place,
+            remedy="reserve an address there, and set both",
+        )
+    if 6 in versions or 6 not in subnet.cidrs:
+        return pinned
+    prefix = subnet.cidrs[6]
+    expect(prefix.text.endswith("/64"), f"{place}.address", "needs an IPv6 address too, because SLAAC requires a /64")
+    interface_id = link_local_number(int(mac.replace(":", ""), 16)) % 2**64
+    return [*pinned, prefix.first + interface_id]

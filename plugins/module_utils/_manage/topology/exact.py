@@ -25,9 +25,9 @@ from ..rows.validate import refuse_incomplete
 from .claims import Claims, column_claim, is_key_of_others
 from .document import Node, Problems
 from .elsewhere import ColumnKey
-from .fast_path import as_stored
 from .kinds import ATTACHED, DYNAMIC_ADDRESSES, Kind
 from .owners import OwnedRow, describe
+from .settled_rows import as_stored
 
 Values = dict[str, Any]
 _WITH_DEFAULTS = ("NAT", "Mirror")  # `prepare` adds values to their new rows, and `tag_request` to a port with `tag`

@@ -20,8 +20,8 @@ from ..rows.desired import Desired
 from ..rows.other_owners import owner
 from ..rows.stored import columns_of, conditions
 from .document import Kinds, Node, Problems
-from .fast_path import is_settled
 from .kinds import DYNAMIC_ADDRESSES, Branch, Kind
+from .settled_rows import is_settled
 
 KnownRows = Mapping[str, Mapping[str, Mapping[str, Any]]]  # native values, by table and uuid
 MANY_NAMES = 40  # selects by name that take as long as one of the whole table

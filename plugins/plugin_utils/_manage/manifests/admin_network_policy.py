@@ -34,7 +34,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
 )
 
 from .groups import PolicyGroups
-from .manifests import Manifest
+from .manifest import Manifest
 from .network_policy import EGRESS, INGRESS, Direction, PolicyRules, from_addresses
 from .refusals import Refusals
 from .selectors import Cluster, Selection, matches, selector

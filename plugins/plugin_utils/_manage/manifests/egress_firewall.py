@@ -28,7 +28,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
 )
 
 from .groups import PolicyGroups
-from .manifests import Manifest
+from .manifest import Manifest
 from .refusals import Refusals
 from .selectors import Cluster
 from .services import KnownService

@@ -26,7 +26,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
     needed_field,
 )
 
-from .manifests import Manifest
+from .manifest import Manifest
 from .ranges import Ranges
 from .refusals import Refusals
 from .selectors import Cluster, LabeledPort

@@ -20,7 +20,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
 )
 
 from .groups import PolicyGroups
-from .manifests import Manifest
+from .manifest import Manifest
 from .selectors import Cluster
 
 _FIRST = 32000  # the priority of the first rule

@@ -20,7 +20,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
     protocol,
 )
 
-from .manifests import Manifest
+from .manifest import Manifest
 from .ranges import Ranges
 from .refusals import Refusals
 from .selectors import Cluster, LabeledPort

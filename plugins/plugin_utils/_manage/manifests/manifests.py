@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import difflib
 from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import (
@@ -20,6 +20,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
     text,
 )
 
+from .manifest import Manifest
 from .refusals import Refusals
 
 # The API versions of each kind. Other products have kinds of the same name.
@@ -40,26 +41,6 @@ _VERSIONS = {
 _NAMESPACED = ("EgressFirewall", "EgressQoS", "EgressService", "EndpointSlice", "NetworkPolicy", "Service")
 _SIMILAR = 0.85  # NetworkPolicies is this close to a known kind; Endpoints and EgressNetworkPolicy are not
 _MOST = 20000  # objects in one call
-
-
-class Manifest(NamedTuple):
-    """One object. `place` is the beginning of messages about its `spec`."""
-
-    kind: str
-    namespace: str
-    name: str
-    spec: Mapping[str, Any]
-    whole: Mapping[str, Any]
-
-    @property
-    def title(self) -> str:
-        """The object as `kubectl` names it."""
-        return f"{self.kind} {self.namespace}/{self.name}" if self.namespace else f"{self.kind} {self.name}"
-
-    @property
-    def place(self) -> str:
-        """The beginning of messages about the object."""
-        return f"{self.title}: spec"
 
 
 def manifests(given: Any, notices: Notices, refusals: Refusals) -> dict[str, list[Manifest]]:

@@ -16,7 +16,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
 
 from . import admin_network_policy, egress_firewall, egress_ips, egress_qos, endpoint_slices, network_policy
 from .groups import PolicyGroups
-from .manifests import Manifest, manifests
+from .manifest import Manifest
+from .manifests import manifests
 from .places import UsableSite
 from .refusals import Refusal, Refusals
 from .selectors import Cluster, labels, workload

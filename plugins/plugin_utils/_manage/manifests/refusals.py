@@ -8,12 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, NamedTuple, Optional, TypeVar
+from typing import NamedTuple, Optional, TypeVar
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy
 
-if TYPE_CHECKING:
-    from .manifests import Manifest
+from .manifest import Manifest
 
 _Result = TypeVar("_Result")
 

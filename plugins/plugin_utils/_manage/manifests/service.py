@@ -27,7 +27,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
 )
 
 from .endpoint_slices import Endpoint
-from .manifests import Manifest
+from .manifest import Manifest
 from .places import UsableSite
 
 SPEC = frozenset(

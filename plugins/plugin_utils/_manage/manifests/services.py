@@ -20,7 +20,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
 
 from . import source_ranges
 from .endpoint_slices import Endpoint
-from .manifests import Manifest
+from .manifest import Manifest
 from .places import UsableSite
 from .selectors import Cluster, LabeledPort
 from .service import Front, Service

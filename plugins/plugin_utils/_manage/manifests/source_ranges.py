@@ -12,7 +12,7 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row, one_of
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import inner, listed, network
 
-from .manifests import Manifest
+from .manifest import Manifest
 
 _ANNOTATION = "service.beta.kubernetes.io/load-balancer-source-ranges"  # what the field replaces
 _PRIORITY = 32002  # before all other ACLs of manifests
