@@ -390,7 +390,7 @@ quick_start()
 
 import gc
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import KEYS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import KEYS
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage_network import manage_network
 from ansible_collections.northbound.ovn.plugins.module_utils._task.match_options import REFUSE_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (

@@ -10,7 +10,7 @@ from copy import deepcopy
 from typing import Any, NamedTuple
 
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import keys
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition import keys
 
 # Where the example of each section belongs.
 PATHS = {

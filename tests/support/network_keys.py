@@ -13,9 +13,9 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import keys
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.in_file import TASK_OPTIONS
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.key_types import (
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition import keys
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.from_file import TASK_OPTIONS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.key_types import (
     BOOLEAN,
     NULL,
     Key,

@@ -25,8 +25,8 @@ from .._base.untrusted_files import open_file
 from .._deploy.cluster.backup import read_backup, unpack
 from .._deploy.cluster.member import run_tool
 from .._diagnose.collect.served import serve
-from .._manage.network.chassis import read_chassis
-from .._manage.network.options import is_network
+from .._manage.network.allocation.chassis import read_chassis
+from .._manage.network.definition.parse import is_network
 from .._manage.topology.apply import apply_topology
 from .._manage.topology.document import Problems, names_owners, nodes
 from .._manage.topology.options import Ownership

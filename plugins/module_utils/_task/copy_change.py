@@ -14,11 +14,11 @@ from typing import Any, NamedTuple, Optional
 
 from .._base.errors import InvalidValue, OvsdbError
 from .._base.ovsdb.client import Client
+from .._manage.network.allocation.chassis import ChassisNetworks
 from .._manage.network.apply import Guards, apply_network
-from .._manage.network.chassis import ChassisNetworks
-from .._manage.network.in_file import network_in
-from .._manage.network.model import DesiredNetwork
-from .._manage.network.options import is_network
+from .._manage.network.definition.from_file import network_in
+from .._manage.network.definition.model import DesiredNetwork
+from .._manage.network.definition.parse import is_network
 from .._manage.topology.apply import apply_topology
 from .._manage.topology.document import Problems, nodes
 from .._manage.topology.options import ownership_of

@@ -14,10 +14,10 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import ConnectFailed
+from .._manage.network.allocation.chassis import ChassisNetworks, read_chassis
 from .._manage.network.apply import Guards, apply_network
-from .._manage.network.chassis import ChassisNetworks, read_chassis
-from .._manage.network.model import DesiredNetwork
-from .._manage.network.options import KEYS, read_network
+from .._manage.network.definition.model import DesiredNetwork
+from .._manage.network.definition.parse import KEYS, read_network
 from .manage_document import apply_options, how_to_undo, journal_of_site, recorded, result_of
 from .module import northbound, southbound, warn
 

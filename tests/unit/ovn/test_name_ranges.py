@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible.plugins.inventory import expand_hostname_range
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.values import expand
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.values import expand
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy
 
 

@@ -27,7 +27,18 @@ from ..topology.elsewhere import ColumnKey, places
 from ..topology.journal import Journal
 from ..topology.options import Ownership, ownership_of
 from ..topology.record import Record
-from .advice import (
+from .allocation.allocate import AddressSpace, Holdings, choose, choose_gateways
+from .allocation.assigned import holdings_of
+from .allocation.chassis import ChassisNetworks, gateways_for, tunnel_mtu
+from .allocation.foreign_rows import Others, Physical
+from .allocation.peer_links import Peering, read_peering
+from .allocation.subnet_identity import keep_health_check_sources, renamed_switches, with_earlier_gateways
+from .checks.external_dhcp import filtered_server_warnings, unknown_address_warnings
+from .checks.listeners import listener_warnings
+from .checks.prune_limit import prune_limit
+from .checks.rules import rule_warnings
+from .checks.shared_segments import routed_twice, shared_segments
+from .checks.site import (
     chassis_warnings,
     dns_name_warnings,
     host_route_warnings,
@@ -35,23 +46,12 @@ from .advice import (
     open_route_warnings,
     resolver_warnings,
 )
-from .chassis import ChassisNetworks, gateways_for, tunnel_mtu
-from .choices import AddressSpace, Holdings, choose, choose_gateways
-from .compile import Compilation, SiteFacts, compile_network
-from .earlier_subnets import keep_health_check_sources, renamed_switches, with_earlier_gateways
-from .external_dhcp_checks import filtered_server_warnings, unknown_address_warnings
-from .generated_names import new_names, repairs
-from .guard import prune_limit
-from .holdings import holdings_of
-from .listener_advice import listener_warnings
-from .model import DesiredNetwork
-from .neighbors import routed_twice, shared_segments
-from .others import Others, Physical
-from .peer_snat import changed_sets_of_peers, new_public_addresses, public_addresses
-from .peering import Peering, read_peering
-from .raw import SourcedDocument
+from .definition.model import DesiredNetwork
+from .generate.compile import Compilation, SiteFacts, compile_network
+from .generate.document import SourcedDocument
+from .generate.peer_snat import changed_sets_of_peers, new_public_addresses, public_addresses
+from .generate.row_names import new_names, repairs
 from .results import network_results
-from .rule_advice import rule_warnings
 from .wording import NetworkWording
 
 INVENTED = ("gateway-1", "gateway-2")  # the gateways of a network that is tested without a site
@@ -209,7 +209,7 @@ class _Attempt:
         yield from rule_warnings(network, choices)
         yield from self.peer_warnings
         if network.peers:
-            from .peer_advice import confusion_warnings
+            from .checks.peers import confusion_warnings
 
             yield from confusion_warnings(network, site.links, site.release)
         yield from open_route_warnings(network, stored.route_prefixes)
@@ -220,16 +220,16 @@ class _Attempt:
         links = self.compiled.site.links
         yield from listener_warnings(self.network, self.compiled.choices, links)
         if self.network.peers:
-            from .peer_advice import peer_warnings
-            from .peer_reach import PeerReach
+            from .checks.peer_reachability import PeerReach
+            from .checks.peers import peer_warnings
 
             yield from peer_warnings(self.network, links, self.guards.expected_peers)
             yield from PeerReach(self.compiled).mistakes()
 
     def warnings_about_changes(self, tables: set[str]) -> Iterator[str]:
         """Return the warnings that a task only gives if it changes rows in certain tables."""
-        from .alias_advice import alias_warnings
-        from .peer_reach import PeerReach
+        from .checks.aliases import alias_warnings
+        from .checks.peer_reachability import PeerReach
 
         yield from alias_warnings(self.network, self.compiled.choices, self.compiled.stored)
         if "DNS" in tables and self.network.workloads:
@@ -239,7 +239,7 @@ class _Attempt:
 
     def losses(self) -> str:
         """Return the warning about what the network loses."""
-        from .losses import NetworkComparison, loss_warning
+        from .checks.losses import NetworkComparison, loss_warning
 
         keeps_chassis = not places(self.guards.elsewhere).isdisjoint(_CHASSIS_OF_PORTS)
         return loss_warning(self.network.name, NetworkComparison(self.compiled, keeps_chassis).losses())

@@ -7,9 +7,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from .choices import UPLINK, Choices
-from .compile import SiteFacts, mtu_of
-from .model import DesiredNetwork, Workload
+from .allocation.allocate import UPLINK, Choices
+from .definition.model import DesiredNetwork, Workload
+from .generate.compile import SiteFacts, mtu_of
 
 _BRIDGE = "br-int"
 

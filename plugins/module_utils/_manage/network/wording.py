@@ -8,8 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 from ..topology.wording import Wording
-from .model import DesiredNetwork
-from .raw import SourcedDocument
+from .definition.model import DesiredNetwork
+from .generate.document import SourcedDocument
 
 
 class NetworkWording(Wording):

@@ -12,9 +12,9 @@ from typing import Any, Optional
 
 from ..._base.ovsdb.client import Client
 from ..._ovn.match.task import Matches
+from ..network.allocation.chassis import ChassisNetworks
 from ..network.apply import Guards, apply_network
-from ..network.chassis import ChassisNetworks
-from ..network.model import DesiredNetwork
+from ..network.definition.model import DesiredNetwork
 from ..topology.apply import TopologyOutcome
 from ..topology.record import Record
 from .parsed import ParsedDocument

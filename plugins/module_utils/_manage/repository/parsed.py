@@ -53,6 +53,6 @@ class ParsedDocument:
         if not (ownership.restored and ownership.owner and ownership.exact):
             return self._source
 
-        from ..network.restored_links import with_current_links
+        from ..network.restore_peer_links import with_current_links
 
         return with_current_links(client, ownership.owner, self._document, self._parse) or self._source

@@ -21,11 +21,11 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ..._base.errors import InvalidValue, OvsdbError
 from ..._base.ovsdb.client import Client
+from ..._manage.network.allocation.allocate import AddressSpace, pinned_addresses
+from ..._manage.network.allocation.chassis import ChassisNetworks
 from ..._manage.network.apply import Guards
-from ..._manage.network.chassis import ChassisNetworks
-from ..._manage.network.choices import AddressSpace, pinned_addresses
-from ..._manage.network.in_file import network_in
-from ..._manage.network.options import is_network
+from ..._manage.network.definition.from_file import network_in
+from ..._manage.network.definition.parse import is_network
 from ..._manage.repository.documents import NetworkDocument, OwnerDocument, TopologyDocument
 from ..._manage.repository.names import repository_name
 from ..._manage.repository.plan import DOCUMENT_ERRORS, RepositoryPlan

@@ -14,7 +14,7 @@ from ..._base.addresses import ips_of, version_of_text
 from ..._base.errors import OvsdbError
 from ..._base.ovsdb.client import Client, Select
 from ..._diagnose.health.records import HopQuery
-from ..._manage.network.chassis import read_chassis
+from ..._manage.network.allocation.chassis import read_chassis
 from ..._manage.repository.plan import RepositoryPlan
 from ..._ovn.network.read import read_stored_network
 from ..._ovn.network.records import Texts

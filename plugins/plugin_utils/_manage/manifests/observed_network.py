@@ -10,8 +10,8 @@ from collections.abc import Container, Mapping
 from itertools import product
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.model import DesiredNetwork
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.model import DesiredNetwork
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_marks import record_of
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import expect, mapping

@@ -12,8 +12,8 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.in_file import TASK_OPTIONS
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import is_network
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.from_file import TASK_OPTIONS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import is_network
 
 _CHOICES = {"wait": ("none", "sb", "hv"), "answer_by": ("auto", "packets", "simulation")}
 _GUARDS = ("digest", "site", "prune_limit", "only_own", "owner", "protect_running")

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import peering
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation import peer_links as peering
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import record
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import older
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_site

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
 from ansible_collections.northbound.ovn.tests.support.guest_lab import TUNNEL_MTU, WORLD, Lab
 from ansible_collections.northbound.ovn.tests.support.guests import System
 from ansible_collections.northbound.ovn.tests.support.network_edits import RUNNING, Edit, edits

@@ -7,7 +7,10 @@ from __future__ import annotations
 
 from contextlib import closing
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.chassis import read_chassis, tunnel_mtu
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation.chassis import (
+    read_chassis,
+    tunnel_mtu,
+)
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 
 # The tunnel, the recorded MTU of the underlay, and the MTU of workloads without and with IPsec.

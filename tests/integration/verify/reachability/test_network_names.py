@@ -14,8 +14,8 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.in_file import TASK_OPTIONS
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import KEYS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.from_file import TASK_OPTIONS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import KEYS
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import next_step
 from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.hostile import NEWEST_CORE, play

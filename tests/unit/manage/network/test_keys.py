@@ -14,8 +14,8 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import keys
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition import keys
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups import security_groups
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_marks import KIND_OF_KEY
 from ansible_collections.northbound.ovn.tests.support.network_edits import PATHS

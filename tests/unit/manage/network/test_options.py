@@ -9,11 +9,13 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.choices import Holdings, choose
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.dns import records
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.rule_addresses import RuleAddresses
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.rule_advice import rule_warnings
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation.allocate import Holdings, choose
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.checks.rules import rule_warnings
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.generate.dns import records
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.generate.rule_addresses import (
+    RuleAddresses,
+)
 from ansible_collections.northbound.ovn.tests.support.network_databases import shop
 
 EGRESS = {"direction": "egress"}

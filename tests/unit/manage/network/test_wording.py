@@ -9,9 +9,12 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.choices import Holdings, choose
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.compile import SiteFacts, compile_network
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.options import read_network
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation.allocate import Holdings, choose
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.generate.compile import (
+    SiteFacts,
+    compile_network,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.wording import NetworkWording
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.routes import RouterRows

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.phrases import names_text
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.phrases import names_text
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.security_groups import port_groups
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_records import rule_of

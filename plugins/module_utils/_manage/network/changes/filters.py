@@ -19,8 +19,8 @@ from ...._ovn.network.records import BalancerRecord, PeerRecord, Topic
 from ...._ovn.network.rows import NetworkRow
 from ...._ovn.network.stored import StoredNetwork
 from ...security_groups.text import ALLOW, DROP
-from ..acls import ABOVE_REFUSALS, ABOVE_RULES
-from ..policies import link_local_policies
+from ..generate.acls import ABOVE_REFUSALS, ABOVE_RULES
+from ..generate.router_policies import link_local_policies
 from .causes import ADDRESS_SETS, EXISTS, REFUSALS, ROUTING, Causes, of_any
 
 _FILTERING = of_any(Topic.WORKLOAD, "groups")

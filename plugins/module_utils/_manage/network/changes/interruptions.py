@@ -16,9 +16,9 @@ from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.southbound.read import native_rows
 from ...topology.interruption import Interruption
 from ...topology.plan import TreePlan
-from ..phrases import natural_order
+from ..definition.phrases import natural_order
 from .compare import compare_records
-from .reliance import Break, Reliances, breaks
+from .disruptions import Break, Reliances, breaks
 from .rows import read_before_and_after
 
 _BOUND = Select("Port_Binding", (("chassis", "!=", ["set", []]),), ("logical_port", "chassis"))

@@ -20,7 +20,7 @@ from ...._ovn.network.records import (
 )
 from ...._ovn.network.rule_records import RuleRecord
 from ...._ovn.network.rule_text import rule_text
-from ..phrases import MANY, difference_text, forward_texts, names_text, natural_order, ports_text
+from ..definition.phrases import MANY, difference_text, forward_texts, names_text, natural_order, ports_text
 from .causes import rules_of
 from .compare import RecordChange
 

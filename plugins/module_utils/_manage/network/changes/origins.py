@@ -24,7 +24,7 @@ from ...._ovn.network.records import BalancerRecord, PeerRecord, Topic
 from ...._ovn.network.rows import NetworkRow
 from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.tables.named import NAME_KEY
-from ..external_dhcp import external_dhcp_acls
+from ..generate.external_dhcp import external_dhcp_acls
 from .causes import EXISTS, REFUSALS, Causes, of_any, of_record, of_rule
 from .filters import FILTER_GROUPS, NAMED_ADDRESSES, causes_of_filter, causes_of_link_local_policy, causes_of_policy
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from ...._ovn.network.rows import NetworkRow
 from ...topology.diff import RULES
-from ..phrases import MANY, difference_text, names_text, natural_order
+from ..definition.phrases import MANY, difference_text, names_text, natural_order
 from .other_rows import CellChange, OtherRowChange
 from .rows import label_of
 

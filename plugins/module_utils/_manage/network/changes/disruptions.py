@@ -1,0 +1,260 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The state that a running guest and its clients rely on, and how they notice when it changes. Pure.
+
+Rules, security groups and peers are not part of it: blocking traffic is their purpose.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from itertools import product
+from typing import NamedTuple, Optional
+
+from ...._base.address_ranges import AddressRanges
+from ...._base.addresses import ips_of, version_of_text
+from ...._base.errors import few
+from ...._ovn.network.names import InternalGroup
+from ...._ovn.network.records import NO_ROUTER, OFF, PortForward, SubnetRecord, Texts, WorkloadRecord
+from ...._ovn.network.rows import PORTS
+from ...._ovn.network.rule_records import EndKind
+from ...._ovn.network.stored import StoredNetwork
+from ..definition.phrases import forward_texts
+from ..generate.peer_snat import public_addresses
+
+_INSIDE = (EndKind.GROUP, EndKind.WORKLOAD, EndKind.SUBNET)
+_ISOLATED = "an isolated subnet"
+
+
+class Reliance(NamedTuple):
+    """The facts that a guest, its hypervisor or its clients have learned, and do not ask for again at once.
+
+    :param chassis: those that may bind its port; empty for all.
+    :param segment: its physical network and VLAN, the router, or neither.
+    :param further_addresses: those in `routes` and `port_security`; `None` without port security.
+    :param routed_cidrs: the other subnets at its router.
+    :param resolvers: the only DNS servers that it may query; `None` if its own rules decide.
+    :param sources: the addresses under which it connects to the outside. It uses the first of each IP version for new
+        connections; open ones keep theirs.
+    :param services: the backend ports of each listener that leads to it.
+    """
+
+    port: str
+    chassis: Texts
+    mac: str
+    addresses: Texts
+    further_addresses: Optional[Texts]
+    cidrs: Texts
+    routed_cidrs: Texts
+    segment: str
+    gateways: Optional[Texts]
+    has_dhcp: bool
+    dhcp_servers: Texts
+    has_default_route: bool
+    mtu: Optional[int]
+    dns: Texts
+    resolvers: Optional[Texts]
+    domain: Optional[str]
+    uplink: str
+    gateway_chassis: str
+    sources: Texts
+    forwards: frozenset[PortForward]
+    services: Mapping[str, frozenset[int]]
+
+
+class Reliances:
+    """Reads the reliance of each workload of one network."""
+
+    def __init__(self, network: StoredNetwork) -> None:
+        self._network = network
+        self._services: dict[str, dict[str, frozenset[int]]] = defaultdict(dict)  # by backend address
+        self._public_backends: set[str] = set()
+        public = public_addresses(network)
+        for listener in network.listeners:
+            if listener.address in public:
+                self._public_backends.update(listener.backends)
+            for backend in listener.backends:
+                self._services[backend][listener.endpoint] = listener.backend_ports
+
+        group = network.rows.named("Port_Group", network.names.internal_group(InternalGroup.NAME_LOOKUPS))
+        members = set(group.values["ports"]) if group else set()
+        self._without_dns_rule = {port.name for port in network.rows.own(PORTS) if port.uuid in members}
+
+        self._resolvers: Texts = ()
+        self._routed_cidrs: Texts = ()
+        for subnet in network.subnets.values():
+            self._resolvers += subnet.dns or ()
+            if subnet.at_router:
+                self._routed_cidrs += subnet.cidr
+
+    def of(self, workload: WorkloadRecord) -> Reliance:
+        """Return the reliance of a workload in one of the network's subnets."""
+        subnet = self._network.subnets[workload.subnet]
+        sources = tuple(self._sources(workload, subnet))
+        is_public = sources or not self._public_backends.isdisjoint(workload.address)
+        uplink = self._network.uplink if is_public else None
+        services: dict[str, frozenset[int]] = {}
+        for address in workload.address:
+            services.update(self._services[address])
+
+        return Reliance(
+            port=workload.port,
+            chassis=tuple(workload.chassis.replace(",", " ").split()),
+            mac=workload.mac,
+            addresses=workload.address,
+            further_addresses=None if workload.port_security == OFF else workload.routes + workload.port_security,
+            cidrs=subnet.cidr,
+            routed_cidrs=self._routed_cidrs if subnet.at_router else (),
+            segment=_segment(subnet),
+            gateways=subnet.gateway,
+            has_dhcp=subnet.dhcp != OFF,
+            dhcp_servers=subnet.dhcp_servers or ("OVN",),
+            has_default_route=NO_ROUTER not in subnet.dhcp,
+            mtu=subnet.mtu,
+            dns=subnet.dns or (),
+            resolvers=self._resolvers if workload.port in self._without_dns_rule else None,
+            domain=subnet.domain,
+            uplink=uplink.switch if uplink else "",
+            gateway_chassis="".join(uplink.chassis[:1]) if uplink else "",
+            sources=sources,
+            forwards=frozenset(workload.forward),
+            services=services,
+        )
+
+    def _may_connect_outside(self, workload: WorkloadRecord) -> bool:
+        rules = [rule for group in workload.groups for rule in self._network.groups[group].rules]
+        for rule in rules:
+            stays_inside = rule.ends and all(end.kind in _INSIDE for end in rule.ends)
+            if not rule.is_ingress and not rule.is_refusal and not stays_inside:
+                return True
+        return not workload.groups or self._network.unmatched.is_audit
+
+    def _sources(self, workload: WorkloadRecord, subnet: SubnetRecord) -> Iterator[str]:
+        uplink = self._network.uplink
+        if uplink is None or not subnet.at_router:
+            return
+        for cidr, router in product(subnet.cidr, ips_of(uplink.address)):
+            version = version_of_text(cidr)
+            if version_of_text(router) == version:
+                translated = (router,) if self._may_connect_outside(workload) else ()
+                without_floating_ip = {"nat": translated, "routed": workload.address, "none": ()}
+                candidates = (*workload.floating_ip, *without_floating_ip[self._network.outside(cidr)])
+                yield from [address for address in candidates if version_of_text(address) == version]
+
+
+def _segment(subnet: SubnetRecord) -> str:
+    if subnet.physical:
+        return f"VLAN {subnet.vlan} of {subnet.physical}" if subnet.vlan else f"the physical network {subnet.physical}"
+    return _ISOLATED if subnet.isolated else "the router"
+
+
+class Break(NamedTuple):
+    """A reliance that no longer holds.
+
+    :param code: the field of `Reliance`, or `removed`.
+    :param effect: what happens, and until when.
+    :param remedy: how to avoid it, if that is not simply to revert the edit.
+    """
+
+    code: str
+    effect: str
+    remedy: str = ""
+
+
+def breaks(old: Reliance, new: Reliance, host: Collection[str], served: Mapping[str, frozenset[int]]) -> list[Break]:
+    """Return the reasons why a guest goes offline, or else those why it loses some connections.
+
+    :param host: the name and the hostname of the guest's chassis, if they are known.
+    :param served: the `services` of all running workloads after the change.
+    """
+    offline = list(_offline(old, new, host))
+    return offline or [*_stale_lease(old, new), *_outside(old, new), *_lost_services(old, new, served)]
+
+
+def _offline(old: Reliance, new: Reliance, host: Collection[str]) -> Iterator[Break]:
+    if old.port != new.port:
+        effect = f"its port becomes {new.port}, so it is offline until you attach it again"
+        yield Break("port", effect, f"add `port: {old.port}`")
+    if host and new.chassis not in ((), old.chassis) and set(host).isdisjoint(new.chassis):
+        yield Break("chassis", f"only {', '.join(new.chassis)} may run it, so it is offline until you move it there")
+    if old.mac != new.mac:
+        effect = f"its MAC address becomes {new.mac}, so it is offline until its interface has that address"
+        yield Break("mac", effect, f'set `mac: "{old.mac}"`')
+    if lost := _lost(old.addresses, new.addresses):
+        effect = f"it loses the address {lost}, and is cut off until you restart it or its DHCP client"
+        yield Break("addresses", effect, "keep its subnet and address")
+    if old.segment not in (new.segment, _ISOLATED):
+        yield Break(
+            "segment", f"it moves from {old.segment} to {new.segment}, and loses its connections beyond the subnet"
+        )
+
+
+def _stale_lease(old: Reliance, new: Reliance) -> Iterator[Break]:
+    until = "until it gets a new DHCP lease" if new.has_dhcp else "until you reconfigure it"
+    yield from _stale_routes(old, new, until)
+    yield from _changed_dhcp(old, new, until)
+    yield from _stale_dns(old, new, until)
+
+
+def _stale_routes(old: Reliance, new: Reliance, until: str) -> Iterator[Break]:
+    if new.gateways is not None and (lost := _lost(old.gateways or (), new.gateways)):
+        effect = f"its gateway {lost} disappears, so it reaches only its subnet {until}"
+        yield Break("gateways", effect, f"set the subnet's `gateway` to {lost}")
+    if old.cidrs != new.cidrs:
+        released = AddressRanges.of_texts(old.cidrs) - AddressRanges.of_texts(new.cidrs)
+        if hidden := released & AddressRanges.of_texts(new.routed_cidrs):
+            yield Break("cidrs", f"it looks for {few(hidden.cidrs())} in its own subnet {until}")
+
+
+def _changed_dhcp(old: Reliance, new: Reliance, until: str) -> Iterator[Break]:
+    if old.has_dhcp and not new.has_dhcp:
+        effect = "DHCP is turned off, so it loses its address when its lease expires"
+        yield Break("has_dhcp", effect, "configure the address in the guest first")
+    elif old.has_dhcp and (lost := _lost(old.dhcp_servers, new.dhcp_servers)):
+        yield Break(
+            "dhcp_servers", f"it can no longer renew its lease at {lost}, so another server must have its address"
+        )
+    if old.has_dhcp and old.has_default_route and not new.has_default_route:
+        yield Break("has_default_route", "its next DHCP lease has no default route", "configure one in the guest first")
+    if old.mtu and new.mtu and new.mtu < old.mtu:
+        effect = f"its MTU drops to {new.mtu}, so its larger packets can be lost {until}"
+        yield Break("mtu", effect, f"set the subnet's `mtu` to {old.mtu}")
+
+
+def _stale_dns(old: Reliance, new: Reliance, until: str) -> Iterator[Break]:
+    if old.dns and new.resolvers is not None and set(old.dns).isdisjoint(new.resolvers):
+        effect = f"it may no longer query {', '.join(old.dns)}, so it resolves no names {until}"
+        yield Break("dns", effect, "list both the old and the new server for one lease time")
+    if old.domain and new.domain and old.domain != new.domain:
+        yield Break("domain", f"its name in {old.domain} no longer resolves, so its clients must use {new.domain}")
+
+
+def _outside(old: Reliance, new: Reliance) -> Iterator[Break]:
+    in_use = {version_of_text(address): address for address in reversed(old.sources)}
+    if lost := _lost(tuple(sorted(in_use.values())), new.sources):
+        yield Break("sources", f"it loses the public address {lost}, and all connections that use it")
+    elif old.uplink and old.uplink != new.uplink:
+        yield Break(
+            "uplink", f"its uplink moves from {old.uplink} to {new.uplink}, which ends its external connections"
+        )
+    elif old.gateway_chassis and old.gateway_chassis != new.gateway_chassis:
+        effect = f"its gateway chassis is no longer {old.gateway_chassis}, which can end its open external connections"
+        yield Break("gateway_chassis", effect, f"list {old.gateway_chassis} first in `uplink.chassis`")
+
+    if old.further_addresses and new.further_addresses is not None:
+        gone = AddressRanges.of_texts(old.further_addresses) - AddressRanges.of_texts(new.further_addresses)
+        if gone:
+            yield Break("further_addresses", f"it may no longer use {few(gone.texts())}")
+
+
+def _lost_services(old: Reliance, new: Reliance, served: Mapping[str, frozenset[int]]) -> Iterator[Break]:
+    if lost := [endpoint for endpoint, ports in old.services.items() if served.get(endpoint) != ports]:
+        yield Break("services", f"its clients no longer reach the same service at {few(lost)}")
+    elif moved := old.forwards - new.forwards:
+        yield Break("forwards", f"its forward {', '.join(forward_texts(moved))} leads to another workload")
+
+
+def _lost(old: Texts, new: Texts) -> str:
+    return ", ".join(value for value in old if value not in new)

@@ -1,0 +1,87 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warn if a rule opens a workload's own address, but not its floating IP or shared address. Pure.
+
+Deny rules cover these aliases. Allow rules must list them, or they would open connections in existing networks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Optional
+
+from ...._base.address_ranges import AddressRanges
+from ...._base.errors import few
+from ...._ovn.network.rule_marks import any_rule_of, record_of
+from ...._ovn.network.rule_records import RuleRecord
+from ...._ovn.network.stored import StoredNetwork
+from ...security_groups.security_groups import acl_of
+from ..allocation.allocate import Choices
+from ..definition.model import DesiredNetwork, Rule
+from ..generate.rule_addresses import RuleAddresses
+from .narrowed_deny_rules import covers_traffic
+
+
+def alias_warnings(network: DesiredNetwork, choices: Choices, stored: StoredNetwork) -> Iterator[str]:
+    """Warn once, when the rule or the alias is new, since many rules are only meant for the inside address."""
+    addresses = RuleAddresses(network, choices)
+    for rule in network.all_rules():
+        aliases = _aliases(network, choices, addresses, rule)
+        if aliases and _is_stored(network, stored, rule):
+            aliases = {address: name for address, name in aliases.items() if not _has_alias(stored, name, address)}
+        if not aliases:
+            continue
+        closed = _closed(network, addresses, rule)
+        missed = [f"{address} of {name}" for address, name in aliases.items() if closed.has(address)]
+        if missed:
+            key = "except" if rule.is_refusal else rule.remote_key
+            yield (
+                f"{rule.key}.{key}: does not cover the floating IP or shared address {few(missed)}; "
+                f"if connections use such an address, add it to the rule's `{key}` list"
+            )
+
+
+def _aliases(network: DesiredNetwork, choices: Choices, addresses: RuleAddresses, rule: Rule) -> dict[str, str]:
+    """Return the aliases of the workloads for which a rule opens something, each with its workload."""
+    opening = rule.excepted if rule.is_refusal else rule.remote
+    if opening is None:
+        return {}
+    members = network.members(rule.group)
+    # Senders only appear with their floating IPs if they connect through the uplink.
+    meets_floating_ips = not rule.is_ingress or any(member.floating or member.subnet.segment for member in members)
+    aliases = {}
+    for workload in addresses.workloads_in(opening):
+        if rule.group in workload.groups and len(members) == 1:
+            continue
+        aliases.update(dict.fromkeys(workload.shared_addresses, workload.name))
+        if meets_floating_ips:
+            aliases.update(dict.fromkeys(choices.addresses.get(("floating_ips", workload.name), ()), workload.name))
+    return aliases
+
+
+def _closed(network: DesiredNetwork, addresses: RuleAddresses, rule: Rule) -> AddressRanges:
+    """Return the addresses for which a rule's service stays closed."""
+    if rule.is_refusal:
+        return addresses.named_by(rule)
+    closed = addresses.possible_for(rule)
+    record = record_of(rule.group, rule.written)
+    for other in network.rules[rule.group]:
+        if covers_traffic(record_of(other.group, other.written), record):
+            closed -= addresses.named_by(other)
+    return closed
+
+
+def _is_stored(network: DesiredNetwork, stored: StoredNetwork, rule: Rule) -> bool:
+    record: Optional[RuleRecord] = record_of(rule.group, rule.written)
+    if rule.is_plain:
+        port_groups = {group: network.names.security_group(group) for group in network.rules}
+        acl = acl_of(rule.plain_part(), port_groups[rule.group], port_groups)
+        record = any_rule_of(acl, port_groups[rule.group], stored.security_groups)
+    return rule.group in stored.groups and record in stored.groups[rule.group].rules
+
+
+def _has_alias(stored: StoredNetwork, workload: str, address: str) -> bool:
+    if address in stored.floating_ips:
+        return True
+    return workload in stored.workloads and address in stored.workloads[workload].port_security

@@ -1,0 +1,164 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warn about rules that name a load balancer or forward without the intended effect, and name the rule that works.
+
+Making these rules work would open connections in existing networks, or is impossible in OVN. Pure.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from itertools import product
+
+from ...security_groups.security_groups import traffic_of
+from ..allocation.allocate import Choices
+from ..allocation.peer_sides import PeerLink
+from ..definition.model import Balancer, DesiredNetwork, Rule
+from ..definition.phrases import ports_text
+from ..definition.values import PROTOCOLS
+from ..generate.excepted_listeners import leaking_ports
+from ..generate.listeners import EgressRule, Listener, Senders, own_listeners, peer_listeners, senders_of
+from ..generate.rule_addresses import RuleAddresses
+
+
+def listener_warnings(network: DesiredNetwork, choices: Choices, links: Mapping[str, PeerLink]) -> list[str]:
+    """Return the warnings about the network's own listeners, and those of its peers."""
+    listeners = [listener for listener in own_listeners(network, choices) if listener.backends]
+    for name, link in links.items():
+        if link.other_side:
+            listeners += peer_listeners(network.peers[name], link.other_side)
+    if not listeners:
+        return []
+
+    warnings: list[str] = []
+    for senders, listener in product(senders_of(network, RuleAddresses(network, choices)), listeners):
+        if senders.subnet.name in listener.clients:
+            warnings += _stays_closed(network, senders, listener)
+            warnings += _stays_denied(network, senders, listener)
+            warnings += _stays_open(senders, listener)
+    for rule, balancer in product(network.all_rules(), network.balancers):
+        warnings += _is_never_the_source(rule, balancer, choices)
+    for balancer in network.balancers:
+        warnings += _closed_backends(network, balancer)
+    return list(dict.fromkeys(warnings))
+
+
+def _stays_closed(network: DesiredNetwork, senders: Senders, listener: Listener) -> Iterator[str]:
+    """Warn about allow rules that name a listener, but do not open it."""
+    denied: set[int] = set()
+    for egress in senders.rules:
+        if egress.rule.is_refusal:
+            denied |= egress.ports_of(listener)
+    settled = denied | _open_ports(senders, listener)
+
+    for egress in senders.allow_rules:
+        if egress.excepts(listener):
+            continue
+        place = egress.rule.key
+        otherwise = f"or add {listener.address} to except if it should stay closed"
+        if senders.subnet.segment:
+            ports = egress.ports_by_backends(listener) - settled
+            if ports and egress.rule.remote and not listener.backends - egress.named:
+                yield (
+                    f"{place}: does not allow {listener.key} from the physical subnet {senders.subnet.name}, where "
+                    f"rules see its address; add {_rule(listener, ports, json.dumps(listener.address))}, {otherwise}"
+                )
+        elif not egress.traffic.tracked and egress.ports_by_address(listener) - denied:
+            yield (
+                f"{place}: stateless connections cannot use {listener.key}, because OVN only translates tracked ones; "
+                f"remove stateful: false from the rules for these packets in both directions, {otherwise}"
+            )
+        elif ports := _apparently_allowed(egress, listener) - settled:
+            working = _rule(listener, {listener.ports[port] for port in ports}, _backends(network, listener))
+            yield (
+                f"{place}: does not allow {listener.key} at {listener.address}, because allow rules see its backends "
+                f"and their port; add {working}, {otherwise}"
+            )
+
+
+def _apparently_allowed(egress: EgressRule, listener: Listener) -> set[int]:
+    """Return the listener's own ports that a rule names, at its address or at all its backends."""
+    if listener.backends - egress.named:
+        return egress.ports_by_address(listener)
+    return {port for port in listener.ports if egress.traffic.covers(listener.protocol, port)}
+
+
+def _open_ports(senders: Senders, listener: Listener) -> set[int]:
+    """Return the ports at which the allow rules let connections through to all backends."""
+    if senders.subnet.segment:
+        return set().union(*(egress.ports_by_address(listener) for egress in senders.allow_rules))
+    missing = dict.fromkeys(listener.ports, listener.backends)
+    for egress in senders.allow_rules:
+        allowed = egress.backends_of(listener)
+        for port in egress.ports_by_backends(listener):
+            missing[port] -= allowed
+    return {port for port, backends in missing.items() if not backends}
+
+
+def _stays_denied(network: DesiredNetwork, senders: Senders, listener: Listener) -> Iterator[str]:
+    """Warn about deny rules that except the address of a listener, but not its backends."""
+    for egress in senders.rules:
+        rule = egress.rule
+        if not rule.is_refusal or rule.excepted is None or not rule.excepted.lists(listener.address):
+            continue
+        if egress.ports_by_backends(listener):
+            yield (
+                f"{rule.key}.except: has the address {listener.address} of {listener.key}, but the rule still denies "
+                f"its backends; add {_backends(network, listener)} to except"
+            )
+
+
+def _stays_open(senders: Senders, listener: Listener) -> Iterator[str]:
+    """Warn about exceptions for a peer's load balancer, whose ports and backends can change at any time."""
+    if listener.workloads:
+        return
+    for egress in senders.allow_rules:
+        ports = leaking_ports(senders, egress, listener)
+        for other in senders.rules:
+            if other.rule.is_refusal:
+                ports -= other.ports_of(listener)
+        if ports:
+            yield (
+                f"{egress.rule.key}.except: does not close {listener.key}; "
+                f"add {{direction: egress, action: drop, to: {json.dumps(listener.address)}}}"
+            )
+
+
+def _is_never_the_source(rule: Rule, balancer: Balancer, choices: Choices) -> Iterator[str]:
+    if not rule.is_ingress or rule.remote is None or balancer.link is None:
+        return
+    for address in filter(rule.remote.lists, choices.of_balancer(balancer)):
+        yield (
+            f"{rule.key}.from: {address} matches no client of {balancer.key}, because a load balancer keeps the "
+            "client's address; name the clients instead"
+        )
+
+
+def _closed_backends(network: DesiredNetwork, balancer: Balancer) -> Iterator[str]:
+    """Warn if the rules of a backend name a listener's port, but the outer one or in another protocol."""
+    ports = sorted(set(balancer.ports.values()))
+    resembling = list(product(PROTOCOLS, {*balancer.ports, *ports}))
+    for groups in dict.fromkeys(tuple(backend.groups) for backend in balancer.backends):
+        rules = [rule for rule in network.all_rules() if rule.group in groups and not rule.is_refusal]
+        allowed = {rule.key: traffic_of(rule.options, rule.group) for rule in rules if rule.is_ingress}
+        if any(traffic.covers(balancer.protocol, port) for traffic, port in product(allowed.values(), ports)):
+            continue
+        for key, traffic in allowed.items():
+            if any(traffic.covers(*service) for service in resembling):
+                yield f"{key}: does not allow {balancer.key}, which connects to {balancer.protocol} {ports_text(ports)}"
+
+
+def _backends(network: DesiredNetwork, listener: Listener) -> str:
+    """Return the value of `to` that names a listener's backends."""
+    if not listener.workloads:
+        return f"{{addresses: {json.dumps(listener.backends.texts())}}}"
+    for group in network.workloads[listener.workloads[0]].groups:
+        if tuple(member.name for member in network.members(group)) == listener.workloads:
+            return f"{{group: {group}}}"
+    return f"{{workload: [{', '.join(listener.workloads)}]}}"
+
+
+def _rule(listener: Listener, ports: set[int], to: str) -> str:
+    return f"{{direction: egress, protocol: {listener.protocol}, ports: [{ports_text(sorted(ports))}], to: {to}}}"

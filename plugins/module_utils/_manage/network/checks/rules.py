@@ -1,0 +1,129 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warnings about valid rules that will not do what their user expects. Pure."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from itertools import product
+
+from ...._base.address_ranges import AddressRanges
+from ...._base.addresses import text_of
+from ...._base.errors import few
+from ...._ovn.network.records import UnmatchedRecord
+from ...security_groups.security_groups import traffic_of
+from ..allocation.allocate import Choices
+from ..definition.model import DesiredNetwork
+from ..generate.deny_acls import RefusingRule, refusals_of
+from ..generate.listeners import EgressRule, senders_of
+from ..generate.rule_addresses import RuleAddresses
+
+
+def rule_warnings(network: DesiredNetwork, choices: Choices) -> Iterator[str]:
+    """Warn about refusals that close too much or too little, and about `unmatched` without an effect."""
+    refusals = refusals_of(network, choices)
+    for refusal in refusals:
+        yield from _refused_dns_servers(network, refusal)
+        yield from _forgotten_version(network, refusal)
+        yield from _excepted_floating_ips(network, choices, refusal)
+    if refusals:
+        yield from _only_refusals(network)
+    yield from _unreachable_dns_servers(network, choices)
+
+    is_filtered = any(workload.groups for workload in network.workloads.values())
+    if network.workloads and not is_filtered and network.unmatched != UnmatchedRecord():
+        yield "unmatched: has no effect, since no workload has a security group; set groups of the subnets"
+
+
+def _refused_dns_servers(network: DesiredNetwork, refusal: RefusingRule) -> Iterator[str]:
+    """Warn if a rule for all ports takes the DNS servers from workloads that may still reach other addresses."""
+    rule = refusal.rule
+    if rule.remote is None or rule.remote.internet or "ports" in rule.options:
+        return
+    gateways: list[str] = []
+    for subnet in network.subnets.values():
+        gateways += map(text_of, subnet.gateways.values())
+    if servers := (refusal.refused_dns_servers() - AddressRanges.of_texts(gateways)).texts():
+        yield (
+            f"{rule.key}: also refuses the DNS server {few(servers)}, so only the names of the network resolve; "
+            "add the server to except, or set dns of the subnet to another one or to []"
+        )
+
+
+def _unreachable_dns_servers(network: DesiredNetwork, choices: Choices) -> Iterator[str]:
+    """Warn if workloads may connect to any host on the internet, but not to their DNS server."""
+    if network.uplink is None:
+        return
+
+    for senders in senders_of(network, RuleAddresses(network, choices)):
+        browsing = [egress.rule for egress in senders.allow_rules if _allows_any_website(egress)]
+        if not browsing or any(egress.rule.has_address_set or egress.rule.peer_groups for egress in senders.rules):
+            continue
+
+        querying = [egress for egress in senders.allow_rules if egress.traffic.covers("udp", 53)]
+        for name in sorted({workload.subnet.name for workload in senders.workloads}):
+            subnet = network.subnets[name]
+            servers = [text_of(server) for server in subnet.dns if server not in subnet.gateways.values()]
+            if servers and not any(egress.named.has(server) for egress, server in product(querying, servers)):
+                yield (
+                    f"{browsing[0].key}: guests cannot resolve internet names, because no rule allows their DNS "
+                    f"server; add {{direction: egress, protocol: udp, ports: [53], to: {json.dumps(servers)}}}"
+                )
+
+
+def _allows_any_website(egress: EgressRule) -> bool:
+    remote = egress.rule.remote
+    return (remote is None or remote.internet) and egress.traffic.covers("tcp", 443)
+
+
+def _forgotten_version(network: DesiredNetwork, refusal: RefusingRule) -> Iterator[str]:
+    """Warn if a rule names a whole subnet in one IP version, and its workloads can use the other one instead."""
+    rule = refusal.rule
+    if len(traffic_of(rule.options, rule.group).versions) == 1:
+        return
+    versions_of_members: set[int] = set()
+    for member in network.members(rule.group):
+        versions_of_members.update(member.subnet.cidrs)
+    for missing in sorted(versions_of_members):
+        if refusal.named.of_version(missing):
+            continue
+        for subnet in network.subnets.values():
+            is_named = bool(refusal.named & AddressRanges.of_cidrs(subnet.cidrs.values()))
+            if is_named and missing in subnet.cidrs:
+                yield (
+                    f"{rule.key}: names no IPv{missing} address, so it does not hold for {subnet.cidrs[missing].text} "
+                    f"of {subnet.key}; add such addresses, or set family if you mean only one IP version"
+                )
+                return
+
+
+def _excepted_floating_ips(network: DesiredNetwork, choices: Choices, refusal: RefusingRule) -> Iterator[str]:
+    """Warn if a deny rule excepts a floating IP, but not the workload behind it."""
+    rule = refusal.rule
+    if rule.excepted is None:
+        return
+    still_denied = RuleAddresses(network, choices).floating_ips_of(refusal.named)
+    for name in network.workloads:
+        for address in filter(rule.excepted.lists, choices.addresses.get(("floating_ips", name), ())):
+            if still_denied.has(address):
+                yield (
+                    f"{rule.key}.except: has the floating IP {address}, but the rule still denies its workload; "
+                    f"add {{workload: {name}}} to except"
+                )
+
+
+def _only_refusals(network: DesiredNetwork) -> Iterator[str]:
+    """Warn about workloads whose groups refuse some packets and allow none, as if the rest were allowed."""
+    refusing = {rule.group for rule in network.all_rules() if rule.is_refusal}
+    allowing = {rule.group for rule in network.all_rules() if not rule.is_refusal}
+    closed = []
+    for name, workload in network.workloads.items():
+        if not refusing.isdisjoint(workload.groups) and allowing.isdisjoint(workload.groups):
+            closed.append(name)
+    if closed:
+        yield (
+            f"security_groups: the groups of {few(closed)} only drop or reject, and no rule allows anything; "
+            "to allow the rest, add the rules {direction: ingress} and {direction: egress}"
+        )

@@ -1,0 +1,160 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warnings about a valid network that will not work as its user expects: on these chassis, or with this release."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+
+from ...._base.address_ranges import PRIVATE
+from ...._base.addresses import version_of_text
+from ...._base.errors import few
+from ...._base.ovsdb.client import Client, Select
+from ...._ovn import inside_host
+from ...._ovn.failover import ADD_THIRD_CHASSIS, stop_together
+from ...._ovn.southbound.read import native_rows
+from ...._ovn.tables.known_bugs import NO_ANSWER_WITH_EDNS
+from ...._ovn.tables.releases import northd_version, older, parse_version
+from ..allocation.allocate import UPLINK, Choices
+from ..allocation.chassis import ChassisNetworks
+from ..definition.model import DesiredNetwork, Segment, Uplink
+from ..definition.raw_rows import raw_routes
+from ..generate.compile import SiteFacts, mtu_of
+from ..generate.destinations import inside_subnets
+from ..generate.dns import reply_sizes
+
+_UDP_HEADERS = {4: 28, 6: 48}  # bytes, with the IP header
+
+
+def chassis_warnings(network: DesiredNetwork, site: SiteFacts, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+    """Warn about physical networks that chassis lack, and about gateways that cannot fail over."""
+    names_gateways = bool(network.uplink and network.uplink.chassis)
+    if site.physical and names_gateways:
+        yield from _wrong_gateways(site.gateways, site.physical.segment, chassis)
+    for subnet in network.subnets.values():
+        if subnet.segment:
+            yield from _unmapped_network(f"{subnet.key}.physical", subnet.segment, chassis)
+    if site.physical and not names_gateways:
+        yield from _unmapped_network("uplink.network", site.physical.segment, chassis)
+    if network.uplink and not names_gateways:
+        yield from _no_failover(site.gateways, chassis)
+
+
+def _wrong_gateways(gateways: list[str], segment: Segment, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+    networks_of = {host.name: host.networks for host in chassis}
+    for name in gateways:
+        if name in networks_of and segment.network not in networks_of[name]:
+            problem = f'{name} does not have the physical network "{segment.network}"'
+            yield f"uplink.chassis: {problem}; add it to its bridge mappings"
+        elif networks_of and name not in networks_of:
+            problem = f'the Southbound has no chassis "{name}"'
+            yield f"uplink.chassis: {problem}; check the spelling, or start its ovn-controller"
+
+
+def _unmapped_network(key: str, segment: Segment, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+    if not any(segment.network in host.networks for host in chassis):
+        remedy = "add it to ovn_controller_bridge_mappings, deploy, and run this task again"
+        yield f'{key}: no chassis has the physical network "{segment.network}", so no packet gets there; {remedy}'
+
+
+def _no_failover(gateways: list[str], chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+    """Warn if the two chosen gateways are the whole site. Only `health` sees where the workloads will run."""
+    if stop_together(gateways, [host.name for host in chassis]):
+        active, standby = gateways
+        yield (
+            f"uplink: the gateways {active} and {standby} are the only chassis, so the uplink stops if either of "
+            f"them fails; {ADD_THIRD_CHASSIS}. Or set uplink.chassis to [{active}], or to both if you accept that"
+        )
+
+
+def host_route_warnings(
+    network: DesiredNetwork, choices: Choices, site: SiteFacts, chassis: Sequence[ChassisNetworks]
+) -> Iterator[str]:
+    """Warn about public addresses that a gateway chassis with an uplink through the host does not route."""
+    if not network.uplink or not site.physical:
+        return
+    for host in chassis:
+        if host.name not in site.gateways or site.physical.segment.network not in inside_host.inside(host.cms_options):
+            continue
+        entries = sorted(set(_missing_host_routes(network, network.uplink, choices, host)) - {""})
+        if entries:
+            yield (
+                f"uplink: {host.name} drops the packets from and to some of the network's addresses; add "
+                f"{few(entries)} to host.routed in its ovn_controller_bridge_mappings, "
+                "or correct the via of an existing entry, and run deploy"
+            )
+
+
+def _missing_host_routes(
+    network: DesiredNetwork, uplink: Uplink, choices: Choices, host: ChassisNetworks
+) -> Iterator[str]:
+    routers = dict(zip(uplink.cidrs, choices.addresses[UPLINK]))
+    for (section, _name), addresses in choices.addresses.items():
+        if section in ("floating_ips", "load_balancers"):
+            for address in filter(uplink.routed_ranges.has, addresses):
+                router = routers[version_of_text(address)]
+                yield inside_host.missing_route(host.cms_options, address, router, is_translated=True)
+    for subnet in network.subnets.values():
+        for version, cidr in subnet.cidrs.items():
+            if subnet.outside[version] == "routed" and version in routers:
+                yield inside_host.missing_route(host.cms_options, cidr.text, routers[version], is_translated=False)
+
+
+def dns_name_warnings(network: DesiredNetwork) -> Iterator[str]:
+    """Warn about load balancers with the name of a workload."""
+    if not network.balancers:
+        return
+    workloads = {name.lower() for name in network.workloads}
+    for balancer in network.balancers:
+        if not balancer.is_forward and balancer.name.lower() in workloads:
+            yield f"{balancer.key}: gets no DNS name, because a workload has this name; rename one of them"
+
+
+def large_reply_warnings(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> Iterator[str]:
+    """Warn about names with so many addresses that a DNS reply does not fit into one packet."""
+    if not network.subnets:
+        return
+    room = min(mtu_of(subnet, site) - _UDP_HEADERS[max(subnet.cidrs)] for subnet in network.subnets.values())
+    sizes = {name: size for name, size in reply_sizes(network, choices).items() if size > room}
+    if sizes:
+        yield (
+            f"workloads: guests cannot resolve {few(sorted(sizes))}, because the DNS reply has up to "
+            f"{max(sizes.values()):,} bytes and the MTU leaves {room:,}; give the name to fewer workloads, "
+            "or to a load balancer"
+        )
+
+
+def open_route_warnings(network: DesiredNetwork, existing: Collection[str]) -> Iterator[str]:
+    """Warn about a new route of `document` to private addresses behind a workload. The uplink does not hide them.
+
+    :param existing: the prefixes of the routes that the network has.
+    """
+    if not network.uplink:
+        return
+    inside = inside_subnets(network)
+    for route in raw_routes(network.document, network.name):
+        prefix = str(route.get("ip_prefix"))
+        if prefix not in existing and PRIVATE.has(prefix) and inside.has(str(route.get("nexthop"))):
+            yield (
+                f"document: hosts of the physical network can send packets to {prefix}, and its packets can leave "
+                "without SNAT; use routes of the workload instead"
+            )
+
+
+def resolver_warnings(client: Client) -> Iterator[str]:
+    """Warn if the site's OVN does not answer all resolvers.
+
+    The version of ovn-northd stands for that of the chassis, which no database has.
+    """
+    if not older(client.schema.name, "24.03", client.schema.version):
+        return  # no update of these releases has the bug
+    (settings,) = native_rows(client, Select("NB_Global", (), ("options",)))
+    for row in settings:
+        version = northd_version(row["options"])
+        if NO_ANSWER_WITH_EDNS.affects(parse_version(version)):
+            yield (
+                f"workloads: OVN {version} does not answer DNS queries with EDNS, so systemd-resolved, "
+                "dig and Go programs may not resolve the names of the network; let such guests use the DNS server "
+                "directly and without the option edns0, or upgrade to OVN 24.03 or newer"
+            )

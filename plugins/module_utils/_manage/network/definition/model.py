@@ -1,0 +1,327 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A network in the user's words, after its options were checked.
+
+Addresses are the numbers of `number_of`, and `version` is 4 or 6.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Any, NamedTuple, Optional
+
+from ...._base.address_ranges import AddressRanges
+from ...._base.addresses import SubnetRange
+from ...._ovn.network.names import RowNames
+from ...._ovn.network.records import SubnetRecord, UnmatchedRecord
+
+IPV6_MTU = 1280  # the smallest one
+
+
+class Segment(NamedTuple):
+    """A physical network, or one VLAN of it."""
+
+    network: str
+    vlan: Optional[int]
+
+
+def segment_of(subnet: Optional[SubnetRecord]) -> Optional[Segment]:
+    """Return the physical network of a stored subnet, if it has one."""
+    if subnet is None or not subnet.physical:
+        return None
+    return Segment(subnet.physical, subnet.vlan or None)
+
+
+@dataclass(frozen=True)
+class Link:
+    """What the uplink and a subnet have in common.
+
+    :param key: its place in the options, for messages.
+    :param cidrs: by IP version, IPv4 first.
+    :param gateways: the addresses of the router, likewise.
+    :param ranges: where addresses are chosen.
+    """
+
+    key: str
+    cidrs: dict[int, SubnetRange]
+    gateways: dict[int, int]
+    ranges: list[SubnetRange]
+    dns: list[int]
+    segment: Optional[Segment]
+
+    @cached_property
+    def in_ranges(self) -> AddressRanges:
+        """The addresses in `ranges`, for quick lookups."""
+        return AddressRanges.of_cidrs(self.ranges)
+
+
+@dataclass(frozen=True)
+class Uplink(Link):
+    """The connection of the router to a physical network.
+
+    :param needs_dns: false if the user wrote an empty list of servers.
+    """
+
+    pinned: list[int]
+    chassis: Optional[list[str]]
+    needs_dns: bool
+    mtu: int
+
+    @cached_property
+    def routed_ranges(self) -> AddressRanges:
+        """The part of `ranges` that is outside the upstream router's subnet."""
+        return self.in_ranges - AddressRanges.of_cidrs(self.cidrs.values())
+
+
+class Dhcp(NamedTuple):
+    """What the DHCP server of a subnet tells beside addresses, names and the MTU.
+
+    :param lease_time: in seconds.
+    :param boot: the options for a network boot, as OVN writes them.
+    """
+
+    has_default_route: bool
+    lease_time: int
+    boot: tuple[tuple[str, str], ...]
+
+
+class ExternalDhcp(NamedTuple):
+    """The physical network's own DHCP servers."""
+
+    servers: list[str]
+
+
+@dataclass(frozen=True)
+class Subnet(Link):
+    """A subnet.
+
+    :param outside: nat, routed or none for each IP version.
+    :param next_hops: those of the default routes. In an isolated subnet, they are workloads, and the router is only the
+        DHCP and DNS server.
+    :param any_link_local: port security permits all link-local IPv6 addresses, not only the one that follows from the
+        MAC address.
+    :param groups: the security groups of all its workloads.
+    :param dhcp: `None` if OVN configures no guest.
+    :param dhcp_servers: those of the physical network, if they configure the guests.
+    :param kept_gateways: the gateways that are neither named nor the default, but remain from an earlier `cidr`.
+    """
+
+    name: str
+    isolated: bool
+    outside: dict[int, str]
+    next_hops: dict[int, int]
+    domain: str
+    mtu: Optional[int]
+    any_link_local: bool
+    groups: list[str]
+    dhcp: Optional[Dhcp]
+    dhcp_servers: list[str]
+    kept_gateways: list[int]
+
+    @property
+    def at_router(self) -> bool:
+        """Whether the router of the network has a port in this subnet."""
+        return not self.isolated and not self.segment
+
+
+class Workload(NamedTuple):
+    """A virtual machine or container, or one of its interfaces.
+
+    :param key: its place in the options, which it shares with the others of a range.
+    :param groups: with those of its subnet.
+    :param floating: the IP versions of its floating IPs.
+    :param permitted: further sender addresses; `None` without port security.
+    :param routes: the subnets that lie behind it.
+    :param names: its further DNS names.
+    """
+
+    name: str
+    key: str
+    subnet: Subnet
+    port: str
+    groups: list[str]
+    mac: Optional[str]
+    pinned: list[int]
+    floating: list[int]
+    pinned_floating: list[int]
+    permitted: Optional[list[str]]
+    chassis: Optional[str]
+    on_demand: bool
+    was: Optional[str]
+    routes: list[SubnetRange]
+    names: list[str]
+
+    @property
+    def shared_addresses(self) -> list[str]:
+        """The single addresses in its `port_security`, as for VRRP."""
+        return [word for word in self.permitted or () if "/" not in word]
+
+
+class Balancer(NamedTuple):
+    """A load balancer, or the forwarded ports of a workload for one protocol.
+
+    :param ports: the port of the backends for each of its own.
+    :param link: where its addresses are; `None` if it uses those of the router.
+    :param names: its further DNS names.
+    """
+
+    name: str
+    key: str
+    protocol: str
+    ports: dict[int, int]
+    backends: list[Workload]
+    versions: list[int]
+    link: Optional[Link] = None
+    pinned: tuple[int, ...] = ()
+    health_check: bool = False
+    is_forward: bool = False
+    was: Optional[str] = None
+    names: tuple[str, ...] = ()
+
+
+class Peer(NamedTuple):
+    """Another network to which this one consents to be connected.
+
+    :param cidrs: the addresses that the peer may use. Narrower subnets of this network and of other peers are not its.
+    :param subnets: the own ones that the link carries.
+    :param balancers: the load balancers of the peer that these subnets use.
+    """
+
+    name: str
+    key: str
+    cidrs: list[SubnetRange]
+    subnets: list[Subnet]
+    balancers: list[str]
+
+
+class PeerGroup(NamedTuple):
+    """A security group of a peer."""
+
+    peer: str
+    group: str
+
+    @property
+    def port_group(self) -> str:
+        """The name of its row."""
+        return RowNames(self.peer).security_group(self.group)
+
+
+class Remote(NamedTuple):
+    """The other end of a rule's connections, as `from`, `to` or `except` names it.
+
+    :param plain: addresses, own groups and address sets, as the filter `security_groups` takes them.
+    """
+
+    plain: list[Any]
+    workloads: list[str]
+    peer_groups: list[PeerGroup]
+    internet: bool
+
+    def lists(self, address: str) -> bool:
+        """Whether the user wrote exactly this address, and not only a subnet that contains it."""
+        return f"{address}/{128 if ':' in address else 32}" in self.plain
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether the filter `security_groups` knows all of its words."""
+        return not self.workloads and not self.peer_groups and not self.internet
+
+
+class Rule(NamedTuple):
+    """A rule of a security group.
+
+    :param action: allow, drop or reject.
+    :param options: its other keys, as the filter `security_groups` takes them.
+    :param remote: `None` for all addresses.
+    :param written: all its keys as the user has written them.
+    """
+
+    key: str
+    group: str
+    action: str
+    options: Mapping[str, Any]
+    remote: Optional[Remote]
+    excepted: Optional[Remote]
+    written: Mapping[str, Any]
+
+    @property
+    def is_ingress(self) -> bool:
+        """Whether it is about connections to the members of its group."""
+        return bool(self.options["direction"] == "ingress")
+
+    @property
+    def is_refusal(self) -> bool:
+        """Whether it drops or rejects."""
+        return self.action != "allow"
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether the filter `security_groups` can express it."""
+        if self.is_refusal or self.excepted:
+            return False
+        return self.remote is None or self.remote.is_plain
+
+    @property
+    def peer_groups(self) -> list[PeerGroup]:
+        """The groups of peers in `from` or `to`."""
+        return self.remote.peer_groups if self.remote else []
+
+    @property
+    def has_address_set(self) -> bool:
+        """Whether `from` or `to` names an address set that OVN resolves, and this network does not."""
+        words = self.remote.plain if self.remote else []
+        return any(isinstance(word, Mapping) and "address_set" in word for word in words)
+
+    @property
+    def remote_key(self) -> str:
+        """The key that names the other end."""
+        return "from" if self.is_ingress else "to"
+
+    def plain_part(self) -> dict[str, Any]:
+        """Return the rule for the filter `security_groups`, with only those addresses that this filter knows."""
+        if self.remote is None or not self.remote.plain:
+            return dict(self.options)
+        return {**self.options, self.remote_key: self.remote.plain}
+
+
+@dataclass(frozen=True)
+class DesiredNetwork:
+    """A whole network. With nothing but a name, it has no rows.
+
+    :param rules: those of each security group.
+    :param saved: the option `addresses`.
+    :param options: the definition as the user wrote it.
+    :param warnings: about values that are probably a mistake.
+    """
+
+    name: str
+    uplink: Optional[Uplink]
+    subnets: dict[str, Subnet]
+    workloads: dict[str, Workload]
+    balancers: list[Balancer]
+    rules: dict[str, list[Rule]]
+    unmatched: UnmatchedRecord
+    peers: dict[str, Peer]
+    document: dict[str, Any]
+    saved: dict[tuple[str, str], list[str]]
+    options: Mapping[str, Any]
+    warnings: list[str]
+
+    def all_rules(self) -> list[Rule]:
+        """Return the rules of all security groups."""
+        rules = []
+        for of_group in self.rules.values():
+            rules += of_group
+        return rules
+
+    def members(self, group: str) -> list[Workload]:
+        """Return the workloads of a security group."""
+        return [workload for workload in self.workloads.values() if group in workload.groups]
+
+    @property
+    def names(self) -> RowNames:
+        """The names of the network's rows."""
+        return RowNames(self.name)

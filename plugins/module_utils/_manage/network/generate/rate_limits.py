@@ -1,0 +1,42 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Limit the packets that a network's rules send to ovn-controller, which logs and rejects for all networks. Pure."""
+
+from __future__ import annotations
+
+from ...._ovn.match.acl_terms import STOPS
+from ...._ovn.tables.forms import BOOLEANS
+from ...security_groups.text import Row
+from ..definition.model import DesiredNetwork
+from .acls import unmatched_name
+from .document import SourcedDocument
+
+REJECTS = 1000  # in a second, on each chassis; further packets are dropped
+
+
+def add_rate_limits(rows: SourcedDocument, network: DesiredNetwork) -> None:
+    """Add the meters for the ACLs that drop, reject or audit. Call it before the rows of `document` are merged."""
+    audit = unmatched_name(network)
+    limited: list[Row] = []
+    for port_group in rows.document.get("port_groups", ()):
+        limited += [acl for acl in port_group["acls"] if acl["action"] in STOPS or acl.get("name") == audit]
+    logging = [acl for acl in limited if BOOLEANS.get(str(acl.get("log")).lower()) and "meter" not in acl]
+    if logging:
+        name = network.names.log_meter
+        # With `fair`, each ACL has the whole rate, so that one flood hides no other rule's packets.
+        rows.add("meters", "unmatched", {**_meter(name, network.unmatched.rate), "fair": True})
+        for acl in logging:
+            acl["meter"] = name
+    if any(acl["action"] == "reject" for acl in limited):
+        name = network.names.reject_meter
+        rows.add("meters", "security_groups", _meter(name, REJECTS))
+        rows.add("copps", "security_groups", {"name": name, "meters": {"reject": name}})
+        subnets = {network.names.switch(subnet) for subnet in network.subnets}
+        for switch in rows.document.get("logical_switches", ()):
+            if switch["name"] in subnets:
+                switch["copp"] = name
+
+
+def _meter(name: str, rate: int) -> Row:
+    return {"name": name, "unit": "pktps", "bands": [{"rate": rate, "burst_size": rate}]}
