@@ -164,8 +164,8 @@ def _check_keys(document: Mapping[Any, Any]) -> None:
     """Report the keys that are not tables, since the diagram omits them."""
     from ansible.utils.display import Display
     from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few, printable
-    from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import BACKUP
-    from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
+    from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS
+    from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import BACKUP
 
     unknown = [printable(str(key)) for key in document if key not in ROOTS and key != BACKUP]
     if not unknown:

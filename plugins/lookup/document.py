@@ -52,7 +52,7 @@ from ansible.errors import AnsibleLookupError
 from ansible.plugins.loader import lookup_loader
 from ansible.plugins.lookup import LookupBase
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.file_text import decoded
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.load import decoded
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.document_parts import joined
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import (
     HAS_TRUSTED_TEMPLATES,

@@ -99,7 +99,7 @@ from contextlib import closing
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.journal import Journal, time_of
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.journal import Journal, time_of
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, northbound, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 

@@ -97,7 +97,7 @@ from contextlib import closing
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export import export
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export.document import export
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.recreation import recreation_warnings
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, northbound, start, warn
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded

@@ -106,9 +106,9 @@ quick_start()
 from contextlib import closing
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.elsewhere import places
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.foreign_rules import foreign_rules
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.journal import Journal
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.checks.foreign_rules import foreign_rules
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.journal import Journal
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.managed_elsewhere import places
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, OWNER_SPEC, northbound, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Kind
 from ansible_collections.northbound.ovn.tests.support.unusual_documents import rows_in
 
 

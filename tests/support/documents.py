@@ -12,7 +12,7 @@ import random
 from collections.abc import Iterator
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS, Branch, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Branch, Kind
 from ansible_collections.northbound.ovn.tests.support.values import identity, options
 from hypothesis import strategies as st
 

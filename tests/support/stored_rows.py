@@ -11,7 +11,7 @@ import re
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Kind
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.random_rows import type_of
 

@@ -11,7 +11,7 @@ import copy
 from collections.abc import Iterator
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Kind
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Column
 from ansible_collections.northbound.ovn.tests.support.documents import PLACES, Document, changed, has, with_random_rows
 from ansible_collections.northbound.ovn.tests.support.every_table_document import CHASSIS, PHYSICAL_NETWORK

@@ -28,8 +28,8 @@ from .._diagnose.collect.served import serve
 from .._manage.network.allocation.chassis import read_chassis
 from .._manage.network.definition.parse import is_network
 from .._manage.topology.apply import apply_topology
-from .._manage.topology.document import Problems, names_owners, nodes
-from .._manage.topology.options import Ownership
+from .._manage.topology.document.nodes import Problems, names_owners, nodes
+from .._manage.topology.ownership.options import Ownership
 from .._ovn.slice.northbound import NorthboundSlice
 from .._ovn.slice.outline import NoSlice
 from .._ovn.southbound.read import native_rows

@@ -20,8 +20,8 @@ from .._manage.network.definition.from_file import network_in
 from .._manage.network.definition.model import DesiredNetwork
 from .._manage.network.definition.parse import is_network
 from .._manage.topology.apply import apply_topology
-from .._manage.topology.document import Problems, nodes
-from .._manage.topology.options import ownership_of
+from .._manage.topology.document.nodes import Problems, nodes
+from .._manage.topology.ownership.options import ownership_of
 from .._ovn.match.task import Matches
 
 EARLIER_SPEC: dict[str, Any] = {

@@ -22,13 +22,13 @@ from .._base.ovsdb.client import Client
 from .._manage.repository.parsed import ParsedDocument
 from .._manage.rows.expected import ExpectedRows
 from .._manage.topology.apply import TopologyOutcome
-from .._manage.topology.backup_files import Backups
-from .._manage.topology.diff import count
-from .._manage.topology.interruption import Interruption, interruption_lines
-from .._manage.topology.journal import Journal
-from .._manage.topology.plan import TreePlan
-from .._manage.topology.record import Record, check_site, last_change
-from .._manage.topology.undo import undo_command
+from .._manage.topology.document.diff import count
+from .._manage.topology.history.backup_files import Backups
+from .._manage.topology.history.interruption import Interruption, interruption_lines
+from .._manage.topology.history.record import Record, check_site, last_change
+from .._manage.topology.history.undo import undo_command
+from .._manage.topology.ownership.journal import Journal
+from .._manage.topology.planner.plan import TreePlan
 from .document_file import read
 from .match_options import checked_matches
 from .module import BACKUP_DIR, northbound, southbound, warn

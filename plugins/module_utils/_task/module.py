@@ -20,7 +20,7 @@ from ansible.module_utils.basic import AnsibleModule, env_fallback, missing_requ
 from .._base.errors import InvalidValue, printable
 from .._base.ovsdb.client import Client
 from .._base.ovsdb.connection import Tls
-from .._manage.topology.repeated_keys import RepeatedKey, json_load
+from .._manage.topology.document.repeated_keys import RepeatedKey, json_load
 from .key_options import KeyPathModule
 from .outcome import TOO_DEEP, missing_library
 from .time_limit import limit_work

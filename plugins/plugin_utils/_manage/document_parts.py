@@ -11,7 +11,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.typed import WrittenFloat, WrittenInt, kind_of
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.file_text import parsed_yaml
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.load import parsed_yaml
 
 _ENDINGS = (".yml", ".yaml", ".json")
 _IGNORED = (".md", ".txt", ".orig", ".bak", "~")

@@ -17,8 +17,8 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
 from ansible_collections.northbound.ovn.tests.support.hostile import NEWEST_CORE, OLDEST_CORE, Trap, play
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_gateways, team
 from ansible_collections.northbound.ovn.tests.support.ovn import northd

@@ -20,13 +20,13 @@ from ..._ovn.network.rows import PORTS, SWITCHES
 from ..._ovn.network.stored import StoredNetwork
 from ..._ovn.routes import RouterRows
 from ..._ovn.tables.releases import parse_version, release
-from ..topology.advice import document_advice, match_warnings
 from ..topology.apply import DocumentSource, TopologyOutcome, apply_source
-from ..topology.document import Node, Problems, nodes
-from ..topology.elsewhere import ColumnKey, places
-from ..topology.journal import Journal
-from ..topology.options import Ownership, ownership_of
-from ..topology.record import Record
+from ..topology.checks.ignored_values import document_advice, match_warnings
+from ..topology.document.nodes import Node, Problems, nodes
+from ..topology.history.record import Record
+from ..topology.ownership.journal import Journal
+from ..topology.ownership.managed_elsewhere import ColumnKey, places
+from ..topology.ownership.options import Ownership, ownership_of
 from .allocation.allocate import AddressSpace, Holdings, choose, choose_gateways
 from .allocation.assigned import holdings_of
 from .allocation.chassis import ChassisNetworks, gateways_for, tunnel_mtu

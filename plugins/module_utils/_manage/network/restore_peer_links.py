@@ -24,8 +24,8 @@ from ..._ovn.network.stored import StoredNetwork
 from ..._ovn.tables.columns import OWNER_KEY
 from ..security_groups.text import Row
 from ..topology.apply import DocumentSource
-from ..topology.claims import Claim
-from ..topology.document import BACKUP
+from ..topology.document.nodes import BACKUP
+from ..topology.ownership.claims import Claim
 from ..topology.planning import plan_topology
 from .allocation.peer_sides import PeerSide, joint_references, peer_selects
 from .generate.peer_snat import addresses_of_peers, public_addresses, sets_of_peer

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ..topology.wording import Wording
+from ..topology.document.wording import Wording
 from .definition.model import DesiredNetwork
 from .generate.document import SourcedDocument
 

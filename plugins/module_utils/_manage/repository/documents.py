@@ -16,7 +16,7 @@ from ..network.allocation.chassis import ChassisNetworks
 from ..network.apply import Guards, apply_network
 from ..network.definition.model import DesiredNetwork
 from ..topology.apply import TopologyOutcome
-from ..topology.record import Record
+from ..topology.history.record import Record
 from .parsed import ParsedDocument
 
 

@@ -11,11 +11,11 @@ from typing import Any, Optional
 
 from ..._base.ovsdb.client import Client
 from ..._ovn.match.task import Matches
-from ..topology.advice import document_advice, match_warnings
 from ..topology.apply import DocumentSource, TopologyOutcome, apply_source
-from ..topology.document import Problems, nodes
-from ..topology.options import ownership_of
-from ..topology.spoofing import spoofing_warnings
+from ..topology.checks.ignored_values import document_advice, match_warnings
+from ..topology.checks.spoofing import spoofing_warnings
+from ..topology.document.nodes import Problems, nodes
+from ..topology.ownership.options import ownership_of
 
 
 class ParsedDocument:

@@ -13,8 +13,8 @@ from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, OvsdbEr
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.staged import RowsByTable, StagedClient
 from ..._ovn.network.rows import PORTS, marked_by
-from ..topology.journal import Journal
-from ..topology.record import Record
+from ..topology.history.record import Record
+from ..topology.ownership.journal import Journal
 from .documents import OwnerChange, OwnerDocument
 
 DOCUMENT_ERRORS = (InvalidValue, Conflict, NotFound, Ambiguous, SchemaMismatch)

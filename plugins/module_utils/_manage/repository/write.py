@@ -11,7 +11,7 @@ from typing import Any, Optional
 from ..._base.errors import Conflict, ConnectFailed, OvsdbError, Timeout
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.commit import commit
-from ..topology.journal import Journal
+from ..topology.ownership.journal import Journal
 from .documents import OwnerDocument
 from .plan import RepositoryPlan
 

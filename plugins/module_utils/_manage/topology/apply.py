@@ -17,15 +17,15 @@ from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import Done, commit
 from ..rows.expected import ExpectedRows
 from ..rows.operations import Operation
-from .addresses import address_warnings
-from .diff import RowChange, Tree, diff
-from .document import Node
-from .journal import Journal
-from .options import Ownership
-from .plan import TreePlan
+from .checks.addresses import address_warnings
+from .document.diff import RowChange, Tree, diff
+from .document.nodes import Node
+from .history.record import Record
+from .ownership.journal import Journal
+from .ownership.options import Ownership
+from .planner.plan import TreePlan
+from .planner.snapshot import KnownRows
 from .planning import plan_topology
-from .record import Record
-from .snapshot import KnownRows
 
 
 @dataclass
@@ -133,7 +133,7 @@ class _Writer:
 
     def write_in_batches(self, size: int) -> list[Done[TreePlan]]:
         """Write the document in batches, and then as a whole, which prunes."""
-        from .batches import batches
+        from .planner.batches import batches
 
         # every check applies to the whole document and the rows before the task, as without batches
         whole = self._plan_whole(None)
@@ -237,7 +237,7 @@ def _plan_reliably(
                 client, document.nodes, replace(document.ownership, owned=owned), expected, document.known
             )
             if plan.changes:
-                from .outside import check_outside_addresses
+                from .checks.external_addresses import check_outside_addresses
 
                 check_outside_addresses(client, plan)
         except (InvalidValue, Conflict) as e:

@@ -19,24 +19,24 @@ from ..rows.rules import problems_and_warnings, refuse_problems
 from ..rows.templates import missing_variables
 from ..rows.text_names import TextNames
 from ..rows.validate import check_release
-from .assigned import keep_assigned
-from .attachments import attached
-from .claims import Claims, claims_of
-from .diff import read_names
-from .document import Kinds, Node, Problems, by_kind, nodes_of
-from .duplicates import refuse_clashes, refuse_duplicates
-from .journal import Journal
-from .kinds import Kind
-from .noncanonical import SuspectValue, ignored, unstored
-from .options import Ownership
-from .ownership import find_own, leave_to_others, unset_again, update_owner_list
-from .plan import TreePlan, TreePlanner
-from .pool_ports import keep_pool_ports
-from .prune import Pruner
-from .pruned_row import PrunedRow
-from .references import find, references, refuse_without_vital_rows, texts
-from .rivals import refuse_rivals
-from .snapshot import KnownRows, Snapshot
+from .document.diff import read_names
+from .document.kinds import Kind
+from .document.nodes import Kinds, Node, Problems, by_kind, nodes_of
+from .document.suspect_values import SuspectValue, ignored, unstored
+from .ownership.claims import Claims, claims_of
+from .ownership.journal import Journal
+from .ownership.options import Ownership
+from .planner.ambiguous_rows import refuse_rivals
+from .planner.assigned_values import keep_assigned
+from .planner.attachments import attached
+from .planner.duplicates import refuse_clashes, refuse_duplicates
+from .planner.owned_rows import find_own, leave_to_others, unset_again, update_owner_list
+from .planner.plan import TreePlan, TreePlanner
+from .planner.pool_ports import keep_pool_ports
+from .planner.prune import Pruner
+from .planner.pruned_row import PrunedRow
+from .planner.references import find, references, refuse_without_vital_rows, texts
+from .planner.snapshot import KnownRows, Snapshot
 
 
 def plan_topology(
@@ -132,7 +132,7 @@ class _Planning:
         ownership = self._ownership
         find_own(owner, self._kinds, self._plan, ownership.adopt)
         if ownership.new_names or ownership.restored:
-            from .taken_names import refuse_taken_names
+            from .checks.taken_names import refuse_taken_names
 
             self._read_guards += refuse_taken_names(self._client, self._kinds, ownership)
         if ownership.restored:
@@ -142,7 +142,7 @@ class _Planning:
         if not (ownership.exact and ownership.prune):
             self._plan.claims |= self._old_claims
         if ownership.exact:
-            from .exact import ExactState
+            from .planner.exact import ExactState
 
             exact = ExactState(
                 self._client, self._current, owner, self._old_claims, ownership.elsewhere, self._problems
@@ -202,7 +202,7 @@ class _Planning:
         self._pruner.add_to(plan)
         self._check_effects_of_removals()
         if ownership.exact:
-            from .unowned import added_by_hand, added_by_hand_warning, rows_not_reset
+            from .checks.unowned import added_by_hand, added_by_hand_warning, rows_not_reset
 
             plan.unowned = added_by_hand(self._client, self._kinds, self._pruner.known, ownership.elsewhere)
             self._current.warnings += added_by_hand_warning(plan.unowned, ownership.wording)
@@ -212,7 +212,7 @@ class _Planning:
     def _check_losses(self) -> None:
         if not self._removed:
             return
-        from .losses import check_losses
+        from .checks.losses import check_losses
 
         ownership = self._ownership
         self._current.warnings += check_losses(
@@ -223,7 +223,7 @@ class _Planning:
         if not self._removed:
             return
         from ..rows.removal import Removed, dependents, warnings
-        from .losses import lost_protections, removes_subnets, running_ports
+        from .checks.losses import lost_protections, removes_subnets, running_ports
 
         client = self._client
         ownership = self._ownership
@@ -255,8 +255,8 @@ class _Planning:
     def check_against_other_owners(self, owner: str) -> None:
         """Find where the plan reaches into the rows of others, and record the owner's rows that have no mark."""
         if self._ownership.checks_borders and self._plan.changes:
-            from .borders import check_borders
-            from .taken_names import reused_port_names
+            from .checks.borders import check_borders
+            from .checks.taken_names import reused_port_names
 
             crossings = check_borders(self._client, owner, self._kinds, self._plan, self._problems)
             self._plan.crosses_border = bool(crossings)

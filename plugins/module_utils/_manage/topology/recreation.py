@@ -12,9 +12,9 @@ from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema, is_uuid
 from ..._ovn.match.task import Matches
 from ..rows.expected import ExpectedRows
-from .advice import match_warnings
-from .document import Node, Problems, nodes
-from .options import Ownership
+from .checks.ignored_values import match_warnings
+from .document.nodes import Node, Problems, nodes
+from .ownership.options import Ownership
 from .planning import plan_topology
 
 _PLAIN_COLUMNS = frozenset({"name", "addresses", "port_security", "external_ids"})

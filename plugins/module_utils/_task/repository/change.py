@@ -18,8 +18,8 @@ from typing import Any
 from ..._base.errors import NotFound, OvsdbError
 from ..._manage.effects.ineffective import effect_warnings
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
-from ..._manage.topology.journal import CHANGE_ID
-from ..._manage.topology.record import LONGEST, Record
+from ..._manage.topology.history.record import LONGEST, Record
+from ..._manage.topology.ownership.journal import CHANGE_ID
 from ..._ovn.southbound.port_reasons import port_results
 from ..._ovn.southbound.ports import find_ports
 from ..._ovn.southbound.responsive import unresponsive_chassis, wait_for_others

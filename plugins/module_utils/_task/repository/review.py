@@ -10,11 +10,11 @@ from typing import Any
 from ..._base.errors import NotFound, OvsdbError
 from ..._manage.repository.documents import OwnerChange
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
-from ..._manage.topology.backup_files import BackupFailed
-from ..._manage.topology.elsewhere import places
-from ..._manage.topology.foreign_rules import foreign_rules
-from ..._manage.topology.journal import time_of
-from ..._manage.topology.record import last_change
+from ..._manage.topology.checks.foreign_rules import foreign_rules
+from ..._manage.topology.history.backup_files import BackupFailed
+from ..._manage.topology.history.record import last_change
+from ..._manage.topology.ownership.journal import time_of
+from ..._manage.topology.ownership.managed_elsewhere import places
 from ..manage_document import result_of
 from .task import RepositoryTask
 from .uplinks import changed_uplinks, unprobed_changes

@@ -30,8 +30,8 @@ from ..._manage.repository.documents import NetworkDocument, OwnerDocument, Topo
 from ..._manage.repository.names import repository_name
 from ..._manage.repository.plan import DOCUMENT_ERRORS, RepositoryPlan
 from ..._manage.repository.write import RepositoryWriter
-from ..._manage.topology.backup_files import Backups
-from ..._manage.topology.record import Record, last_change
+from ..._manage.topology.history.backup_files import Backups
+from ..._manage.topology.history.record import Record, last_change
 from ..copy_change import PlannedChange
 from ..document_file import read
 from ..manage_document import interruptions_of_network, journal_of_site, summarize_network

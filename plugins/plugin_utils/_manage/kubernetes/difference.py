@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS
 
 Row = dict[str, Any]
 

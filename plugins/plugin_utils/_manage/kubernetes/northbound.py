@@ -13,12 +13,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.changes
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client, Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.connection import Connection, Tls
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.apply import DocumentSource, apply_source
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.diff import count
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.journal import Journal
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.options import Ownership
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.record import Record
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.diff import count
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.record import Record
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.journal import Journal
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.options import Ownership
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.read import all_rows, native_rows
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import OWNER_KEY
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.interruption import (
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
     Interruption,
     confirmation,
     interruption_lines,

@@ -9,7 +9,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.interruption import interruption_lines
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
+    interruption_lines,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import arranged
 
 from . import report

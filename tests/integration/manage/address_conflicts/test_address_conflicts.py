@@ -16,7 +16,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import addresses
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.checks import addresses
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import apply
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import record
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history import record
 from ansible_collections.northbound.ovn.tests.support.network_databases import (
     DUAL_UPLINK,
     UPLINK,

@@ -20,7 +20,8 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectionLost
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects import ineffective
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import backup_files, journal
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history import backup_files
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership import journal
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, shop, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts

@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation import peer_links as peering
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import record
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history import record
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import older
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb

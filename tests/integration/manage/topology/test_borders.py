@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network import apply
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import record
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history import record
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts

@@ -12,8 +12,8 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows import typed
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import document
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import nodes as document
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 

@@ -16,10 +16,10 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.apply import apply_topology
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export import export
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.options import Ownership
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.prune import kinds
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export.document import export
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.options import Ownership
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.planner.prune import kinds
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.task import Matches
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites

@@ -12,8 +12,8 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.security_groups import port_groups
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.spoofing import spoofing_warnings
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.checks.spoofing import spoofing_warnings
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
 from ansible_collections.northbound.ovn.tests.support.fabric import WORLD, Fabric
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 

@@ -12,7 +12,7 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology import snapshot
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.planner import snapshot
 from ansible_collections.northbound.ovn.tests.integration.manage.topology import test_topology as small
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 

@@ -27,10 +27,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ap
     TopologyOutcome,
     apply_topology,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export import export
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import BY_TABLE
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.options import Ownership
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import BY_TABLE
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export.document import export
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.options import Ownership
 from ansible_collections.northbound.ovn.tests.support.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.documents import (
     PLACES,

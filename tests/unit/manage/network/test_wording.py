@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.gen
     compile_network,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.wording import NetworkWording
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import Problems, nodes
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.routes import RouterRows
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import parse_version
 

@@ -12,19 +12,21 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.schema import Schema
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.validate import check_release
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.batches import batches
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.diff import RowChange, diff
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import (
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.diff import RowChange, diff
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import (
     SHOWN,
     Node,
     Problems,
     by_kind,
     nodes,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.duplicates import _refuse_contradictions
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership import name_in_list
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.yaml import yaml_load
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.yaml import yaml_load
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.planner.batches import batches
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.planner.duplicates import (
+    _refuse_contradictions,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.planner.owned_rows import name_in_list
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 
 pytestmark = pytest.mark.also_on_sid

@@ -10,8 +10,11 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.typed import WrittenInt, typed
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.kinds import ROOTS, Kind
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.noncanonical import SuspectValue, validate
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.suspect_values import (
+    SuspectValue,
+    validate,
+)
 
 TEXTS = (
     *(

@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.repeated_keys import (
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.repeated_keys import (
     RepeatedKey,
     json_load,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.yaml import yaml_load
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.yaml import yaml_load
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 TWICE = '{"logical_switches": [{"name": "a"}],\n "logical_switches": [{"name": "b"}]}'

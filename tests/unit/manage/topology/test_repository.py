@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.repository.names import repository_name
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.yaml import yaml_load
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.yaml import yaml_load
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.document_parts import joined
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import difference_lines

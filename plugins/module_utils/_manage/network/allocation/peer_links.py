@@ -19,7 +19,7 @@ from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.southbound.read import Row, native_of
 from ...._ovn.tables.columns import OWNER_KEY
 from ...rows.operations import Operation
-from ...topology.claims import Claim, Claims
+from ...topology.ownership.claims import Claim, Claims
 from ..definition.model import DesiredNetwork, Peer
 from .address_pool import digest
 from .peer_sides import LINK_SIZE, PeerLink, PeerSide, joint_references, peer_selects

@@ -13,7 +13,7 @@ from ...._ovn.network.peer_consents import PeerConsent
 from ...._ovn.network.read import ports_towards
 from ...._ovn.network.rows import SWITCHES, marked_by
 from ...._ovn.network.stored import StoredNetwork
-from ...topology.claims import Claim
+from ...topology.ownership.claims import Claim
 
 LINK_SIZE = 4  # addresses
 _PUBLIC_ADDRESSES = {"Address_Set": ("name", "addresses"), "NAT": ("external_ip",), "Load_Balancer": ("vips",)}

@@ -14,8 +14,8 @@ from ...._ovn.network.records import Texts, Topic
 from ...._ovn.network.rows import PORTS, marked_by
 from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.southbound.read import native_rows
-from ...topology.interruption import Interruption
-from ...topology.plan import TreePlan
+from ...topology.history.interruption import Interruption
+from ...topology.planner.plan import TreePlan
 from ..definition.phrases import natural_order
 from .compare import compare_records
 from .disruptions import Break, Reliances, breaks

@@ -15,7 +15,7 @@ from ...._base.ovsdb.schema import Schema
 from ...._ovn.network.rows import NetworkRow
 from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.tables.columns import OWNER_KEY
-from ...topology.kinds import BY_TABLE
+from ...topology.document.kinds import BY_TABLE
 from .causes import ADDRESS_SETS, ROUTING, Causes, RowCause
 from .origins import PARENT, RowCell, RowOrigin, RowOrigins
 from .rows import label_of

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from ...._ovn.network.rows import NetworkRow
-from ...topology.diff import RULES
+from ...topology.document.diff import RULES
 from ..definition.phrases import MANY, difference_text, names_text, natural_order
 from .other_rows import CellChange, OtherRowChange
 from .rows import label_of

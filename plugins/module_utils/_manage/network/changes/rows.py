@@ -16,7 +16,7 @@ from ...._ovn.network.row_marks import subnet_marks, uplink_marks
 from ...._ovn.network.rows import NetworkRow, NetworkRows
 from ...._ovn.tables.columns import OWNER_KEY
 from ...rows.result import identity_label, options
-from ...topology.kinds import BY_TABLE
+from ...topology.document.kinds import BY_TABLE
 
 
 def label_of(row: NetworkRow) -> str:

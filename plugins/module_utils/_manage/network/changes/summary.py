@@ -15,7 +15,7 @@ from __future__ import annotations
 from ...._base.errors import printable
 from ...._base.ovsdb.client import Client
 from ...._ovn.network.stored import StoredNetwork
-from ...topology.plan import TreePlan
+from ...topology.planner.plan import TreePlan
 from .causes import causes_in
 from .compare import compare_records
 from .lines import record_lines

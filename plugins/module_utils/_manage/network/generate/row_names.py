@@ -11,7 +11,7 @@ from ...._ovn.network.row_marks import workload_name
 from ...._ovn.network.rows import PORTS, ROUTERS, SWITCHES
 from ...._ovn.network.stored import StoredNetwork
 from ...security_groups.text import Row
-from ...topology.kinds import ROOTS
+from ...topology.document.kinds import ROOTS
 from .document import PHYSICAL_SWITCH_KEY, SourcedDocument
 
 
