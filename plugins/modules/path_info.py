@@ -365,10 +365,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.causes.sync import SyncState
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.ends.islands import islands_of_connection
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.explain import explain
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.islands import islands_of_connection
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.quorum import readable
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.sync import SyncState
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import (
     ANSWER_SPEC,

@@ -12,8 +12,8 @@ from ..._base.ovsdb.client import Client, Select
 from ..._ovn.graph.ports import Network, Row, is_address
 from ..._ovn.graph.routers import localnet
 from ..._ovn.southbound.read import native_rows, of_uuid, pairs
-from ..explain.containers import Hosts, port_of
-from ..explain.ends import sender
+from ..explain.ends.containers import Hosts, port_of
+from ..explain.ends.resolve import sender
 
 _CHASSIS = Select("Chassis", (), ("name", "other_config"))
 _WORKLOADS = ("", "virtual")

@@ -18,18 +18,18 @@ from ..._verify.reachability.outcomes import Tools
 from ..._verify.trace.addressing import Request
 from ..._verify.trace.causes import NoSourceAddress
 from ..._verify.trace.verdict import UNKNOWN
-from .causes import first_cause, other_faults
-from .containers import Hosts
-from .ends import means_internet
-from .errors import cause_of_error
+from .causes.steps import first_cause, other_faults
+from .causes.sync import SyncState
+from .ends.containers import Hosts
+from .ends.errors import cause_of_error
+from .ends.phrases import service_name
+from .ends.resolve import means_internet
 from .follow import follow_path
-from .healthy_steps import healthy_steps
-from .path import ConnectionPath
-from .question import read_question
-from .report import service_name
-from .results import NO_PATH, path_results
-from .summary import Summary, for_platform
-from .sync import SyncState
+from .path.connection import ConnectionPath
+from .path.question import read_question
+from .report.healthy_steps import healthy_steps
+from .report.results import NO_PATH, path_results
+from .report.summary import Summary, for_platform
 
 
 def explain(

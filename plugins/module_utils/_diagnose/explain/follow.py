@@ -22,12 +22,12 @@ from ..._verify.trace.causes import UnknownNeighbor
 from ..._verify.trace.corrections import STATIC_MACS
 from ..._verify.trace.neighbors import STRANGER
 from ..._verify.trace.verdict import DELIVERED
-from .balancers import obstacle
-from .network_names import are_of_two_networks
-from .path import ConnectionPath, NetworkBorder, PathChassis, PathPort, PhysicalHop, bridged_network
-from .question import PathQuestion
-from .receivers import PacketTargets, find_targets
-from .trace import PacketTrace, PathTracer, trace_of
+from .causes.load_balancers import obstacle
+from .ends.network_names import are_of_two_networks
+from .path.connection import ConnectionPath, NetworkBorder, PathChassis, PathPort, PhysicalHop, bridged_network
+from .path.question import PathQuestion
+from .path.receivers import PacketTargets, find_targets
+from .path.trace import PacketTrace, PathTracer, trace_of
 
 _ANY_MAC = "02:00:5e:00:53:02"  # stands for that of any next hop
 _DISABLED_PORTS = (

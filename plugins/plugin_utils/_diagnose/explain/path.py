@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.internet import is_internet
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.ends.internet import is_internet
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, commands_in
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
 

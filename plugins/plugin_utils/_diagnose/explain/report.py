@@ -9,7 +9,10 @@ from statistics import median
 from typing import Any, NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.summary import Summary, for_platform
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.report.summary import (
+    Summary,
+    for_platform,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import (
     ANY_SMALL,
     PacketKind,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Ambiguous, NotFound, OvsdbError
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain import errors
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.ends import errors
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.causes import UnclaimedVirtualAddress
 
