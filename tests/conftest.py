@@ -15,10 +15,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.fakes.resolver import Resolver, replaced_resolver
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.parts import PARTS, select
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, oldest_and_newest, schemas
-from ansible_collections.northbound.ovn.tests.support.resolver import Resolver, replaced_resolver
+from ansible_collections.northbound.ovn.tests.support.project.parts import PARTS, select
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 from hypothesis import HealthCheck, settings
@@ -47,7 +47,7 @@ if sys.pycache_prefix:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    text = "the part of the tests to run; tests/support/parts.py describes each"
+    text = "the part of the tests to run; tests/support/project/parts.py describes each"
     parser.addoption("--part", choices=list(PARTS), default="all", help=text)
 
 

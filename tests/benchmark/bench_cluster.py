@@ -29,7 +29,10 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.kubernetes 
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.kubernetes.northbound import LockedNorthbound
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.kubernetes.objects import KINDS, Object
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.kubernetes.settings import Settings
-from ansible_collections.northbound.ovn.tests.support.cluster_objects import (
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.programs import schemas
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.samples.cluster_objects import (
     SETTINGS,
     SITE,
     backends,
@@ -39,9 +42,6 @@ from ansible_collections.northbound.ovn.tests.support.cluster_objects import (
     policy,
     service,
 )
-from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.programs import schemas
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 SMALL, LARGE = 1000, 10_000
 SHARE = 0.5  # of a complete reconcile, which one more pod or policy may cost

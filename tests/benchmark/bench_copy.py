@@ -27,7 +27,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placem
 from ansible_collections.northbound.ovn.tests.support.copies import programs, site
 from ansible_collections.northbound.ovn.tests.support.programs import schemas, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 
 OPEN, CLOSED = 80, 8000
 GROUP = 10  # ports in a port group

@@ -23,7 +23,7 @@ from ansible_collections.northbound.ovn.tests.benchmark.payload import build
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 
 SIZE, RULES, PER_SWITCH = 20, 100, 100
 WANTED = 60.0  # CPU seconds, on a busy machine

@@ -22,7 +22,7 @@ from ansible_collections.northbound.ovn.tests.benchmark.payload import build
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program_of, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 
 SSH = {"direction": "to-lport", "priority": 1002, "match": "outport == @g0 && tcp.dst == 22", "action": "allow"}
 

@@ -24,7 +24,13 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 from ansible_collections.northbound.ovn.tests.benchmark.payload import build
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites
-from ansible_collections.northbound.ovn.tests.support.tenants import add_chassis, apply, bind_ports, remotes, tenant
+from ansible_collections.northbound.ovn.tests.support.samples.tenants import (
+    add_chassis,
+    apply,
+    bind_ports,
+    remotes,
+    tenant,
+)
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 

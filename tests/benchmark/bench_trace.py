@@ -20,7 +20,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 from ansible_collections.northbound.ovn.tests.benchmark import payload
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, nbctl, ovn_trace
 
 WANTED = 100  # expectations per second, after the start
 

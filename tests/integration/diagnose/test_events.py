@@ -11,11 +11,11 @@ from collections.abc import Awaitable, Callable
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.cutting_proxy import Relay
+from ansible_collections.northbound.ovn.tests.support.fakes.cutting_proxy import Relay
+from ansible_collections.northbound.ovn.tests.support.fakes.resolver import Resolver, by_name
 from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.resolver import Resolver, by_name
 
 Next = Callable[[], Awaitable[dict[str, str]]]
 

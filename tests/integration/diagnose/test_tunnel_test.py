@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program, suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
-from ansible_collections.northbound.ovn.tests.support.underlay import Underlay
+from ansible_collections.northbound.ovn.tests.support.traffic.underlay import Underlay
 
 CHASSIS = ("h1", "h2", "h3")
 

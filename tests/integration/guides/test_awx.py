@@ -17,7 +17,7 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.tests.support.awx import Project
+from ansible_collections.northbound.ovn.tests.support.guides.awx import Project
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas

@@ -19,11 +19,11 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
+from ansible_collections.northbound.ovn.tests.support.guides.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.hostile import NEWEST_CORE, OLDEST_CORE, Trap, play
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_gateways, team
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT

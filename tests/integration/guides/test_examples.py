@@ -31,8 +31,8 @@ from ansible_collections.northbound.ovn.tests.support.programs import (
     suites,
 )
 from ansible_collections.northbound.ovn.tests.support.runner import INCOMPLETE, REMOVED, run_module
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, nbctl, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
-from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
 
 pytestmark = pytest.mark.nightly
 _GROUPS = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text())["action_groups"]

@@ -15,14 +15,20 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import network_copy
 from ansible_collections.northbound.ovn.tests.support import copies
+from ansible_collections.northbound.ovn.tests.support.guides.network_guides import (
+    INTERNET,
+    check,
+    networks_of,
+    rule,
+    tasks_of,
+)
+from ansible_collections.northbound.ovn.tests.support.guides.tutorial import blocks_of
 from ansible_collections.northbound.ovn.tests.support.network_databases import DUAL_UPLINK, Networks, add_gateways, shop
-from ansible_collections.northbound.ovn.tests.support.network_guides import INTERNET, check, networks_of, rule, tasks_of
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
-from ansible_collections.northbound.ovn.tests.support.tutorial import blocks_of
 
 TASKS = tasks_of("docs/guides/define-a-network.md")
 NETWORKS = networks_of("docs/guides/define-a-network.md")

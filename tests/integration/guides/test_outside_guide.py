@@ -14,7 +14,7 @@ import yaml
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 
 LAST_ACL = 33767  # the highest priority of flows for ACLs
 GUIDE = (ROOT / "docs/guides/nat-with-tables.md").read_text()

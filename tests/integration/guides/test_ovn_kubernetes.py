@@ -19,8 +19,8 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 pytestmark = pytest.mark.slow
 PODS = {

@@ -17,7 +17,7 @@ from urllib.parse import parse_qs
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.tests.support.pipelines import run
+from ansible_collections.northbound.ovn.tests.support.guides.pipelines import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 pytestmark = pytest.mark.nightly

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.copies import install
-from ansible_collections.northbound.ovn.tests.support.pipelines import run
+from ansible_collections.northbound.ovn.tests.support.guides.pipelines import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 
 pytestmark = pytest.mark.nightly

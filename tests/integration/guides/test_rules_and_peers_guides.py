@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support import copies
+from ansible_collections.northbound.ovn.tests.support.guides.network_guides import INTERNET, check, networks_of, rule
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_gateways
-from ansible_collections.northbound.ovn.tests.support.network_guides import INTERNET, check, networks_of, rule
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 

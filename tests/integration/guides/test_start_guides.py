@@ -13,14 +13,20 @@ from pathlib import Path
 import pytest
 from ansible_collections.northbound.ovn.plugins.filter.overview import overview
 from ansible_collections.northbound.ovn.tests.support import copies
-from ansible_collections.northbound.ovn.tests.support.guest_lab import PRIVATE_ETC, Lab
-from ansible_collections.northbound.ovn.tests.support.guests import SYSTEMS, Guest, System
+from ansible_collections.northbound.ovn.tests.support.guides.network_guides import (
+    INTERNET,
+    check,
+    networks_of,
+    rule,
+    tasks_of,
+)
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_gateways
-from ansible_collections.northbound.ovn.tests.support.network_guides import INTERNET, check, networks_of, rule, tasks_of
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.traffic.guest_lab import PRIVATE_ETC, Lab
+from ansible_collections.northbound.ovn.tests.support.traffic.guests import SYSTEMS, Guest, System
 
 pytestmark = pytest.mark.nightly
 

@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chas
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl, simulation
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl, simulation
 
 CONNECTS = [{"from": {"ports": ["web-1"]}, "to": {"ports": ["web-2"]}, "expect": "allow"}]
 

@@ -15,10 +15,10 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.northbound.ovn.tests.support.fakes.resolver import by_name
 from ansible_collections.northbound.ovn.tests.support.hostile import CORES, Trap, play
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
-from ansible_collections.northbound.ovn.tests.support.resolver import by_name
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 

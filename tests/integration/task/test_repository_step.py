@@ -19,7 +19,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.apply import Guards, apply_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
-from ansible_collections.northbound.ovn.tests.support.cutting_proxy import Relay
+from ansible_collections.northbound.ovn.tests.support.fakes.cutting_proxy import Relay
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns

@@ -31,16 +31,16 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdi
     REJECTED,
 )
 from ansible_collections.northbound.ovn.tests.support.copies import install
-from ansible_collections.northbound.ovn.tests.support.daemon_complaints import kind_of
-from ansible_collections.northbound.ovn.tests.support.document_coverage import reachable
-from ansible_collections.northbound.ovn.tests.support.judge import Judge
-from ansible_collections.northbound.ovn.tests.support.judge_answers import Report, Trial
-from ansible_collections.northbound.ovn.tests.support.judge_faults import DAEMONS, Disturbance
-from ansible_collections.northbound.ovn.tests.support.judge_site import running_site
+from ansible_collections.northbound.ovn.tests.support.generators.document_coverage import reachable
+from ansible_collections.northbound.ovn.tests.support.generators.topologies import OUTSIDE, Generator, outside
+from ansible_collections.northbound.ovn.tests.support.generators.unusual_documents import later_version, unusual
+from ansible_collections.northbound.ovn.tests.support.judges.answers import Report, Trial
+from ansible_collections.northbound.ovn.tests.support.judges.daemon_complaints import kind_of
+from ansible_collections.northbound.ovn.tests.support.judges.documents import Judge
+from ansible_collections.northbound.ovn.tests.support.judges.faults import DAEMONS, Disturbance
+from ansible_collections.northbound.ovn.tests.support.judges.site import running_site
+from ansible_collections.northbound.ovn.tests.support.judges.upstream_cases import FILES, differences, networks
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.random_topologies import OUTSIDE, Generator, outside
-from ansible_collections.northbound.ovn.tests.support.unusual_documents import later_version, unusual
-from ansible_collections.northbound.ovn.tests.support.upstream_cases import FILES, differences, networks
 from hypothesis import HealthCheck, Phase, given, seed, settings
 from hypothesis import strategies as st
 

@@ -15,8 +15,8 @@ from pathlib import Path
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base import untrusted_files
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import python_nodes
-from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
+from ansible_collections.northbound.ovn.tests.support.project.sources import python_nodes
+from ansible_collections.northbound.ovn.tests.support.project.tasks import named_tasks
 
 
 def test_own_links_are_followed(tmp_path: Path) -> None:

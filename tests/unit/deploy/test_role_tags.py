@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
+from ansible_collections.northbound.ovn.tests.support.project.sources import load_yaml
 
 ROLES = ROOT / "roles"
 NAMES = ["ovn_controller", "ovn_firewall", "ovn_kubernetes", "ovn_metrics", "ovn_pki", "ovn_relay", "ovn_vtep"]

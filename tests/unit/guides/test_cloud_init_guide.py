@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import yaml
-from ansible_collections.northbound.ovn.tests.support.network_guides import tasks_of
+from ansible_collections.northbound.ovn.tests.support.guides.network_guides import tasks_of
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 

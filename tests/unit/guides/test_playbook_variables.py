@@ -16,7 +16,7 @@ from typing import Any
 import jinja2
 import pytest
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
+from ansible_collections.northbound.ovn.tests.support.project.sources import load_yaml
 
 PLAYBOOKS = sorted(path.stem for path in (ROOT / "playbooks").glob("*.yml"))
 CONDITIONS = ("when", "that", "until", "failed_when", "changed_when")

@@ -8,8 +8,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.guides.tutorial import blocks_of
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.tutorial import blocks_of
 
 
 def _examples(page: Path) -> list[tuple[str, str]]:

@@ -21,7 +21,7 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.thresholds import Thresholds
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task import plan
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import AnyTagLoader, load_yaml, python_nodes
+from ansible_collections.northbound.ovn.tests.support.project.sources import AnyTagLoader, load_yaml, python_nodes
 
 # The parts of the collection that the changelog lists, with the files that document them.
 KINDS = {

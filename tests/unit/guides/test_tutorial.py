@@ -9,8 +9,8 @@ from collections import defaultdict
 from pathlib import Path
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.guides.tutorial import Shell, blocks_of, file_of, follow
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.tutorial import Shell, blocks_of, file_of, follow
 
 EXAMPLE = ROOT / "examples/repository"
 

@@ -16,8 +16,8 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import AnyTagLoader, load_yaml
-from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
+from ansible_collections.northbound.ovn.tests.support.project.sources import AnyTagLoader, load_yaml
+from ansible_collections.northbound.ovn.tests.support.project.tasks import named_tasks
 
 MODULES = sorted(path.stem for path in (ROOT / "plugins/modules").glob("[a-z]*.py"))
 # only other roles use them, so they have no variables and no tags

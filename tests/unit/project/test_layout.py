@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import python_nodes
+from ansible_collections.northbound.ovn.tests.support.project.sources import python_nodes
 
 COLLECTION = "ansible_collections.northbound.ovn."
 MODULE_UTILS = ROOT / "plugins/module_utils"

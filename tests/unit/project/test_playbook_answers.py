@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
-from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
+from ansible_collections.northbound.ovn.tests.support.project.sources import load_yaml
+from ansible_collections.northbound.ovn.tests.support.project.tasks import named_tasks
 
 IMPORTS = ("import_playbook", "ansible.builtin.import_playbook", "ansible.builtin.import_tasks")
 

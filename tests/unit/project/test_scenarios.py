@@ -13,8 +13,12 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.scenario_references import OPTIONAL, Tree
-from ansible_collections.northbound.ovn.tests.support.scenarios import concerned, every_scenario, nearest_scenarios
+from ansible_collections.northbound.ovn.tests.support.project.scenario_references import OPTIONAL, Tree
+from ansible_collections.northbound.ovn.tests.support.project.scenarios import (
+    concerned,
+    every_scenario,
+    nearest_scenarios,
+)
 
 SCENARIOS = sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml"))
 INDIRECT = [

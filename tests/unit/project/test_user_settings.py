@@ -12,8 +12,8 @@ from ansible import context
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import FILES
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
-from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
+from ansible_collections.northbound.ovn.tests.support.project.sources import load_yaml
+from ansible_collections.northbound.ovn.tests.support.project.tasks import named_tasks
 
 SOURCES = [*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/[dhtv]*/**/*.yml"), *ROOT.glob("roles/**/*.j2")]
 

@@ -9,8 +9,8 @@ import re
 from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
-from ansible_collections.northbound.ovn.tests.support.tasks import named_tasks
+from ansible_collections.northbound.ovn.tests.support.project.sources import load_yaml
+from ansible_collections.northbound.ovn.tests.support.project.tasks import named_tasks
 
 WRITERS = (
     "ansible.builtin.copy",

@@ -13,7 +13,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import client as _client
-from ansible_collections.northbound.ovn.tests.support.cutting_proxy import Relay
+from ansible_collections.northbound.ovn.tests.support.fakes.cutting_proxy import Relay
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster

@@ -22,12 +22,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.members
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.remotes import Server
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import Files
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.handshake import check_peers
-from ansible_collections.northbound.ovn.tests.support.cutting_proxy import Relay
+from ansible_collections.northbound.ovn.tests.support.fakes.cutting_proxy import Relay
+from ansible_collections.northbound.ovn.tests.support.fakes.resolver import Resolver, by_name, port_of, silent_server
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
-from ansible_collections.northbound.ovn.tests.support.resolver import Resolver, by_name, port_of, silent_server
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority

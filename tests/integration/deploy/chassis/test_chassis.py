@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.cutting_proxy import Relay
+from ansible_collections.northbound.ovn.tests.support.fakes.cutting_proxy import Relay
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for

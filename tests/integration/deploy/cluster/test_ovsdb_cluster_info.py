@@ -14,10 +14,10 @@ from uuid import uuid4
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.database_host import DB, DatabaseHost, cluster, standalone
+from ansible_collections.northbound.ovn.tests.support.fakes.resolver import Resolver, by_name
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program, schemas
-from ansible_collections.northbound.ovn.tests.support.resolver import Resolver, by_name
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority

@@ -13,9 +13,9 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.database_host import DB, DatabaseHost, cluster, play, standalone
-from ansible_collections.northbound.ovn.tests.support.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program
+from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 

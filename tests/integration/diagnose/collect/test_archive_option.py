@@ -20,7 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program, suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl
 
 NB, SB = "databases/OVN_Northbound.db", "databases/OVN_Southbound.db"
 RELEASE = list(suites())[-1]

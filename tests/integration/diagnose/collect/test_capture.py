@@ -17,11 +17,11 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.awx import Project
 from ansible_collections.northbound.ovn.tests.support.container_host import ContainerHost, mac_of
+from ansible_collections.northbound.ovn.tests.support.guides.awx import Project
+from ansible_collections.northbound.ovn.tests.support.guides.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.local_hosts import local_host, unreachable_host, write_inventory
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas

@@ -20,10 +20,16 @@ from ansible_collections.northbound.ovn.tests.integration.manage.kubernetes.test
     joined,
     port,
 )
-from ansible_collections.northbound.ovn.tests.support.cluster_objects import backends, made, pod, policy, service
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl, ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.cluster_objects import (
+    backends,
+    made,
+    pod,
+    policy,
+    service,
+)
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl, ovn_trace
 
 pytestmark = pytest.mark.nightly
 RUNNING = [pod("shop/web", "h1"), *(pod(f"shop/{name}", "h2") for name in ("client", "other", "quiet", "banned"))]

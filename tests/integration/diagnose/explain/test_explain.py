@@ -21,13 +21,13 @@ from ansible_collections.northbound.ovn.tests.integration.diagnose.explain.test_
     NETWORK,
     OUTSIDE,
 )
+from ansible_collections.northbound.ovn.tests.support.guides.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
-from ansible_collections.northbound.ovn.tests.support.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.playbooks import ROOT, run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program, suites
-from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl, ovn_trace
-from ansible_collections.northbound.ovn.tests.support.underlay import Underlay
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl, ovn_trace
+from ansible_collections.northbound.ovn.tests.support.traffic.underlay import Underlay
 
 pytestmark = pytest.mark.slow
 GATEWAYS = ("lrp-set-gateway-chassis edge-public gw2 10",)

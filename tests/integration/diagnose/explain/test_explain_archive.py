@@ -15,7 +15,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program, suites
-from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl
 
 pytestmark = pytest.mark.nightly
 

@@ -17,7 +17,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl, ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl, ovn_trace
 
 pytestmark = pytest.mark.slow
 PORTS = {"web": ("10.1.0.11", "fd00::11"), "db": ("10.1.0.12", "fd00::12"), "bare": ("10.1.0.13", "fd00::13")}

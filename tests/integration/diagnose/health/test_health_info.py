@@ -25,7 +25,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.two_gateways import apply
+from ansible_collections.northbound.ovn.tests.support.traffic.two_gateways import apply
 
 NETWORK = """
     lr-add edge -- ls-add web -- ls-add public

@@ -21,9 +21,9 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
-from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl
 
 Row = dict[str, Any]
 BOTH = ["ingress", "egress"]

@@ -20,9 +20,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.any_table.d
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.any_table.query import query
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.apply import RowResult, apply
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.desired import Desired
+from ansible_collections.northbound.ovn.tests.support.generators.rows import RowFactory, parent_columns, type_of, values
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, schemas
-from ansible_collections.northbound.ovn.tests.support.random_rows import RowFactory, parent_columns, type_of, values
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 

@@ -18,8 +18,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound imp
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build
 from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
-from ansible_collections.northbound.ovn.tests.support.traced_network import build
 
 Args = dict[str, Any]
 NEAR, FAR = "10.1.0.9", "203.0.113.9"  # one of these is in a network of the router

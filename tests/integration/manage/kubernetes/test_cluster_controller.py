@@ -17,7 +17,13 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.kubernetes import kubernetes_program
 from ansible_collections.northbound.ovn.tests.support.api_server import ApiServer
-from ansible_collections.northbound.ovn.tests.support.cluster_objects import (
+from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
+from ansible_collections.northbound.ovn.tests.support.process import Daemon, run, wait_for
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas, suites
+from ansible_collections.northbound.ovn.tests.support.raft import Cluster
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.samples.cluster_objects import (
     SETTINGS,
     SITE,
     backends,
@@ -27,12 +33,6 @@ from ansible_collections.northbound.ovn.tests.support.cluster_objects import (
     policy,
     service,
 )
-from ansible_collections.northbound.ovn.tests.support.ovn import Site
-from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
-from ansible_collections.northbound.ovn.tests.support.process import Daemon, run, wait_for
-from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas, suites
-from ansible_collections.northbound.ovn.tests.support.raft import Cluster
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 Start = Callable[..., Daemon]

@@ -25,7 +25,13 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.kubernetes.
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.kubernetes.objects import Object, title
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.kubernetes.settings import Settings, Unusable
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.kubernetes.site import read_site
-from ansible_collections.northbound.ovn.tests.support.cluster_objects import (
+from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import RELEASES, schema_of
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.samples.cluster_objects import (
     SETTINGS,
     SITE,
     backends,
@@ -37,14 +43,8 @@ from ansible_collections.northbound.ovn.tests.support.cluster_objects import (
     service,
     two_nodes,
 )
-from ansible_collections.northbound.ovn.tests.support.derived_schemas import RELEASES, schema_of
-from ansible_collections.northbound.ovn.tests.support.ovn import Site
-from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.process import wait_for
-from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 NEWEST = list(suites())[-1]
 

@@ -23,14 +23,14 @@ from ansible_collections.northbound.ovn.plugins.filter.kubernetes_objects import
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.objects import translate
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.places import UsableSite
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.ranges import Ranges
-from ansible_collections.northbound.ovn.tests.support.fabric import Answer, Fabric
-from ansible_collections.northbound.ovn.tests.support.frames import packet
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
+from ansible_collections.northbound.ovn.tests.support.traffic.fabric import Answer, Fabric
+from ansible_collections.northbound.ovn.tests.support.traffic.frames import packet
 
 EXAMPLE = ROOT / "examples/kubernetes-objects"
 PROVIDER = {"source": "192.0.2.1", "source_mac": "02:00:00:00:99:01"}

@@ -14,10 +14,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.guest_lab import Lab
-from ansible_collections.northbound.ovn.tests.support.guests import Guest, System
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.traffic.guest_lab import Lab
+from ansible_collections.northbound.ovn.tests.support.traffic.guests import Guest, System
 
 
 def boot(lab: Lab, name: str, addresses: dict[str, Any], command: str) -> Guest:

@@ -14,7 +14,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.guest_lab import (
+from ansible_collections.northbound.ovn.tests.support.guides.network_guides import networks_of
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
+from ansible_collections.northbound.ovn.tests.support.traffic.guest_lab import (
     OUTSIDE_NAME,
     PRIVATE_ETC,
     SERVE,
@@ -24,11 +28,7 @@ from ansible_collections.northbound.ovn.tests.support.guest_lab import (
     first_network,
     shop,
 )
-from ansible_collections.northbound.ovn.tests.support.guests import SYSTEMS, Guest, System
-from ansible_collections.northbound.ovn.tests.support.network_guides import networks_of
-from ansible_collections.northbound.ovn.tests.support.process import wait_for
-from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
+from ansible_collections.northbound.ovn.tests.support.traffic.guests import SYSTEMS, Guest, System
 
 pytestmark = pytest.mark.parametrize("release", list(suites()))
 

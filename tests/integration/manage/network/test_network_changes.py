@@ -13,7 +13,7 @@ from collections import Counter
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support import network_changes
+from ansible_collections.northbound.ovn.tests.support.generators import network_changes
 from ansible_collections.northbound.ovn.tests.support.network_databases import (
     DUAL_UPLINK,
     Networks,

@@ -17,9 +17,6 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.safe_de
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.routers import check_mac_aging
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
-from ansible_collections.northbound.ovn.tests.support import guest_lab
-from ansible_collections.northbound.ovn.tests.support.derived_schemas import schema_of
-from ansible_collections.northbound.ovn.tests.support.guests import SYSTEMS, Guest, System
 from ansible_collections.northbound.ovn.tests.support.health import observed
 from ansible_collections.northbound.ovn.tests.support.network_databases import (
     DUAL_UPLINK,
@@ -30,7 +27,10 @@ from ansible_collections.northbound.ovn.tests.support.network_databases import (
 )
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
+from ansible_collections.northbound.ovn.tests.support.traffic import guest_lab
+from ansible_collections.northbound.ovn.tests.support.traffic.guests import SYSTEMS, Guest, System
 
 # what commit 84bb8c02 has written for earlier_shop()
 EARLIER_ROWS = ROOT / "tests/support/northbounds/shop-with-aging.json"

@@ -10,7 +10,7 @@ import os
 from concurrent.futures import ProcessPoolExecutor
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.network_changes import flat, live
+from ansible_collections.northbound.ovn.tests.support.generators.network_changes import flat, live
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import warning_texts

@@ -19,11 +19,11 @@ from typing import Any, NamedTuple
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
-from ansible_collections.northbound.ovn.tests.support.guest_lab import TUNNEL_MTU, WORLD, Lab
-from ansible_collections.northbound.ovn.tests.support.guests import System
-from ansible_collections.northbound.ovn.tests.support.network_edits import RUNNING, Edit, edits
+from ansible_collections.northbound.ovn.tests.support.generators.network_edits import RUNNING, Edit, edits
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.traffic.guest_lab import TUNNEL_MTU, WORLD, Lab
+from ansible_collections.northbound.ovn.tests.support.traffic.guests import System
 
 EDITS = list(edits())
 random.Random(int(os.environ.get("GUEST_SEED", "0"))).shuffle(EDITS)

@@ -8,9 +8,9 @@ from __future__ import annotations
 from contextlib import ExitStack
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.guest_lab import DB, WEB, Lab
-from ansible_collections.northbound.ovn.tests.support.guests import SYSTEMS, System
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.traffic.guest_lab import DB, WEB, Lab
+from ansible_collections.northbound.ovn.tests.support.traffic.guests import SYSTEMS, System
 
 SHARED = "172.29.1.100"
 VRRP_MULTICAST = "224.0.0.18"

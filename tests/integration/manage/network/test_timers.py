@@ -17,7 +17,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.two_gateways import (
+from ansible_collections.northbound.ovn.tests.support.traffic.two_gateways import (
     SHOP,
     STANDBY,
     Traffic,

@@ -16,12 +16,12 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Entity
-from ansible_collections.northbound.ovn.tests.support.declarations import entities, inline_entities
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program
-from ansible_collections.northbound.ovn.tests.support.referenced_rows import NAMES, build
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities, inline_entities
 from ansible_collections.northbound.ovn.tests.support.runner import Result, warning_texts
+from ansible_collections.northbound.ovn.tests.support.samples.referenced_rows import NAMES, build
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 

@@ -10,11 +10,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program_of
+from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 

@@ -21,11 +21,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.apply import apply
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.desired import desired
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Entity
-from ansible_collections.northbound.ovn.tests.support.declarations import entities, inline_entities
+from ansible_collections.northbound.ovn.tests.support.generators.options import TEXT, identity, options
 from ansible_collections.northbound.ovn.tests.support.ovsdb import GLOBAL, Ovsdb
-from ansible_collections.northbound.ovn.tests.support.referenced_rows import TAKEN_ID, build
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities, inline_entities
+from ansible_collections.northbound.ovn.tests.support.samples.referenced_rows import TAKEN_ID, build
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
-from ansible_collections.northbound.ovn.tests.support.values import TEXT, identity, options
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 

@@ -9,7 +9,7 @@ from collections import Counter
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Entity
-from ansible_collections.northbound.ovn.tests.support.declarations import entities, inline_entities
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities, inline_entities
 
 MODULES = [entity for entity in entities() if entity not in inline_entities() and not entity.permanent]
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.declarations import entities, inline_entities
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities, inline_entities
 from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
 
 RULE = {"switch": "web", "direction": "to-lport", "priority": 10, "match": "ip4.src == 10.0.0.0/8"}

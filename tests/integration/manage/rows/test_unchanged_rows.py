@@ -12,11 +12,11 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Kind
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Column
+from ansible_collections.northbound.ovn.tests.support.generators.rows import RowFactory, Type, type_of
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.random_rows import RowFactory, Type, type_of
-from ansible_collections.northbound.ovn.tests.support.referenced_rows import build
-from ansible_collections.northbound.ovn.tests.support.refusals import DOCUMENTS, KEPT, OF_CHANGES, rules
 from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
+from ansible_collections.northbound.ovn.tests.support.samples.referenced_rows import build
+from ansible_collections.northbound.ovn.tests.support.samples.refusals import DOCUMENTS, KEPT, OF_CHANGES, rules
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.stored_rows import store
 
@@ -221,4 +221,4 @@ def test_refused_rows_remain(bench: Bench) -> None:
         text = "\n".join(refused)
         missing = [f"{place}: {pattern.pattern}" for place, pattern in rules() if not pattern.search(text)]
         missing = [rule for rule in missing if not any(re.escape(known) in rule for known in OF_CHANGES)]
-        assert not missing, "add a document to tests/support/refusals.py for each of these rules"
+        assert not missing, "add a document to tests/support/samples/refusals.py for each of these rules"

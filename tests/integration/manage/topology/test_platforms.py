@@ -20,8 +20,8 @@ from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 # Ports of Neutron. Another port with the name web-1 is reserved, and no server uses it.
 WEB_1, WEB_2, RESERVED = (

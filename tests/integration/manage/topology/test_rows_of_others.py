@@ -21,9 +21,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ex
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.options import Ownership
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.planner.prune import kinds
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.task import Matches
+from ansible_collections.northbound.ovn.tests.support.generators.rows import RowFactory, Type, type_of, values
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
-from ansible_collections.northbound.ovn.tests.support.random_rows import RowFactory, Type, type_of, values
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore

@@ -14,8 +14,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_gr
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.security_groups import port_groups
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.checks.spoofing import spoofing_warnings
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
-from ansible_collections.northbound.ovn.tests.support.fabric import WORLD, Fabric
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.traffic.fabric import WORLD, Fabric
 
 OUTSIDE = {"source": "192.0.2.254", "source_mac": "02:00:00:00:03:fe"}
 FALSE = {

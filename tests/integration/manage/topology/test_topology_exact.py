@@ -9,7 +9,7 @@ import copy
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.documents import Document
+from ansible_collections.northbound.ovn.tests.support.generators.documents import Document
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, ctl
 
 DROP = {"direction": "to-lport", "priority": 1, "match": "ip4", "action": "drop"}

@@ -14,8 +14,8 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.concurrent_runs import run_concurrently
-from ansible_collections.northbound.ovn.tests.support.cutting_proxy import Relay
-from ansible_collections.northbound.ovn.tests.support.documents import Document
+from ansible_collections.northbound.ovn.tests.support.fakes.cutting_proxy import Relay
+from ansible_collections.northbound.ovn.tests.support.generators.documents import Document
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.tests.support.documents import Document
+from ansible_collections.northbound.ovn.tests.support.generators.documents import Document
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 
 MARK = "northbound.ovn:owner"

@@ -31,8 +31,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.do
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export.document import export
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.options import Ownership
-from ansible_collections.northbound.ovn.tests.support.declarations import entities
-from ansible_collections.northbound.ovn.tests.support.documents import (
+from ansible_collections.northbound.ovn.tests.support.dump import canonical
+from ansible_collections.northbound.ovn.tests.support.generators.documents import (
     PLACES,
     Document,
     changed,
@@ -42,12 +42,12 @@ from ansible_collections.northbound.ovn.tests.support.documents import (
     shuffled,
     with_random_rows,
 )
-from ansible_collections.northbound.ovn.tests.support.dump import canonical
+from ansible_collections.northbound.ovn.tests.support.generators.options import TEXT
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.referenced_rows import build
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.rpc import Row
+from ansible_collections.northbound.ovn.tests.support.samples.referenced_rows import build
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
-from ansible_collections.northbound.ovn.tests.support.values import TEXT
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
-from ansible_collections.northbound.ovn.tests.support.documents import Document, shuffled
+from ansible_collections.northbound.ovn.tests.support.generators.documents import Document, shuffled
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history import record
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership import journal
-from ansible_collections.northbound.ovn.tests.support.documents import Document
+from ansible_collections.northbound.ovn.tests.support.generators.documents import Document
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module

@@ -18,8 +18,8 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.check import KnownSets, MatchError, check
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.fields import FIELDS
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.warnings import never
-from ansible_collections.northbound.ovn.tests.support.match_oracle import ADDRESS_SETS, PORT_GROUPS, Oracle
-from ansible_collections.northbound.ovn.tests.support.match_texts import Writer
+from ansible_collections.northbound.ovn.tests.support.generators.matches import Writer
+from ansible_collections.northbound.ovn.tests.support.judges.match_oracle import ADDRESS_SETS, PORT_GROUPS, Oracle
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.unit.ovn.match.test_match import VALID, WRONG
 

@@ -13,7 +13,12 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.check import check
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.fields import FIELDS
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.warnings import warnings
-from ansible_collections.northbound.ovn.tests.support.match_packets import CASES, COMBINATIONS, Selection, uncovered
+from ansible_collections.northbound.ovn.tests.support.judges.match_packets import (
+    CASES,
+    COMBINATIONS,
+    Selection,
+    uncovered,
+)
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 
 

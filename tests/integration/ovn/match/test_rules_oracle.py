@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.acl_conf
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.lexer import tokens
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.satisfiable import Contents
 from ansible_collections.northbound.ovn.tests.integration.ovn.match.test_match_oracle import SEED
-from ansible_collections.northbound.ovn.tests.support.match_oracle import ADDRESS_SETS, PORT_GROUPS, Oracle
+from ansible_collections.northbound.ovn.tests.support.judges.match_oracle import ADDRESS_SETS, PORT_GROUPS, Oracle
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 
 RULES = 60

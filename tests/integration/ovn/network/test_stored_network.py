@@ -18,9 +18,9 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network import records
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.read import read_stored_network
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_text import rule_text
+from ansible_collections.northbound.ovn.tests.support.generators.definitions import Options, random_definition
 from ansible_collections.northbound.ovn.tests.support.network_databases import add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.random_definitions import Options, random_definition
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 
 pytestmark = pytest.mark.generated

@@ -30,7 +30,7 @@ from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.tenants import add_chassis, apply, bind_ports, remotes
+from ansible_collections.northbound.ovn.tests.support.samples.tenants import add_chassis, apply, bind_ports, remotes
 
 Options = dict[str, Any]
 NEWEST = max(suites())

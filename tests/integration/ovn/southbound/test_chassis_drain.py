@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
-from ansible_collections.northbound.ovn.tests.support.underlay import Underlay
+from ansible_collections.northbound.ovn.tests.support.traffic.underlay import Underlay
 
 GATEWAYS = ("gw1", "gw2", "gw3")
 RELEASES = [*suites()]

@@ -9,8 +9,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 

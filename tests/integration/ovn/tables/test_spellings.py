@@ -14,10 +14,10 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Column
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.forms import formed
-from ansible_collections.northbound.ovn.tests.support.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program, suites
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 MAC = "02:00:00:00:0a"

@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.ip_sta
 from ansible_collections.northbound.ovn.tests.support.copies import install, running_copy
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 
 NUMBERS = {"client": 10, "web-1": 11, "web-2": 12}
 PORTS = [{"name": name, "addresses": [f"02:00:00:00:01:{number} 10.1.0.{number}"]} for name, number in NUMBERS.items()]

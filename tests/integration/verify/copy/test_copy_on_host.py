@@ -23,8 +23,8 @@ from ansible_collections.northbound.ovn.tests.support.copies import install, sit
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, TASK_TIMEOUT
-from ansible_collections.northbound.ovn.tests.support.traced_network import build, ovn_trace
 
 NEWEST = list(suites())[-1]
 STATE = """

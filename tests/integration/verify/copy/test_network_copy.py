@@ -26,10 +26,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placem
     layout,
 )
 from ansible_collections.northbound.ovn.tests.support.copies import running_copy, site
-from ansible_collections.northbound.ovn.tests.support.frames import ends, packet
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.traffic.frames import ends, packet
 
 ROUTER = {"type": "router", "addresses": ["router"]}
 NETWORK = {

@@ -16,8 +16,8 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.open_ports import _allowed
 from ansible_collections.northbound.ovn.tests.support.copies import install
+from ansible_collections.northbound.ovn.tests.support.guides.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
-from ansible_collections.northbound.ovn.tests.support.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites

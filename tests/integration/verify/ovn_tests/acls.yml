@@ -1,5 +1,5 @@
 ---
-# ACLs, port groups and address sets. tests/support/upstream_cases.py describes the format.
+# ACLs, port groups and address sets. tests/support/judges/upstream_cases.py describes the format.
 - source: "ovn.at: ACL reject rule test"
   switches:
     lan:

@@ -1,5 +1,5 @@
 ---
-# Load balancers. tests/support/upstream_cases.py describes the format.
+# Load balancers. tests/support/judges/upstream_cases.py describes the format.
 - source: "system-ovn.at: load-balancing - same subnet."
   switches: {lan: {client: 10.0.1.11, web1: 10.0.1.21, web2: 10.0.1.22, web3: 10.0.1.23, load_balancer: [service]}}
   routers: {core: {lan: 10.0.1.1/24}}

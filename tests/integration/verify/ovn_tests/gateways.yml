@@ -1,5 +1,5 @@
 ---
-# Gateways and NAT. tests/support/upstream_cases.py describes the format.
+# Gateways and NAT. tests/support/judges/upstream_cases.py describes the format.
 - source: "ovn.at: vlan traffic for external network with distributed router gateway port"
   switches: {lan: {wire1: localnet tenants 31, vm1: 10.0.1.11}, uplink: {wire2: localnet fabric}, beyond: {wire3: localnet fabric, hop: 10.0.8.254 hv3}}
   routers:

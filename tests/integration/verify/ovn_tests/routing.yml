@@ -1,5 +1,5 @@
 ---
-# Routes and policies. tests/support/upstream_cases.py describes the format.
+# Routes and policies. tests/support/judges/upstream_cases.py describes the format.
 - source: "ovn.at: 1 HV, 1 LS, 2 lport/LS, 1 LR"
   switches: {lan: {vm1: 10.0.1.11, vm2: 10.0.2.11}}
   routers: {core: {lan: 10.0.1.1/24 10.0.2.1/24}}

@@ -1,5 +1,5 @@
 ---
-# Switches and their port types. tests/support/upstream_cases.py describes the format.
+# Switches and their port types. tests/support/judges/upstream_cases.py describes the format.
 - source: "ovn.at: 3 HVs, 1 LS, 3 lports/HV"
   note: UDP ports replace the Ethernet types that select the ACLs.
   switches:

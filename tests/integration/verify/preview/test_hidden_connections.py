@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.northbound.ovn.tests.integration.verify.preview.test_topology_preview import preview
-from ansible_collections.northbound.ovn.tests.support.preview_networks import FLOATING, FREE, Document, network
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.samples.preview_networks import FLOATING, FREE, Document, network
 
 OLDEST, *_BETWEEN, NEWEST = suites()
 GATEWAY = ["gateway router", "port security"]

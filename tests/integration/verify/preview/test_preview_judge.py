@@ -20,7 +20,8 @@ from ansible_collections.northbound.ovn.tests.integration.verify.preview.test_to
     preview,
 )
 from ansible_collections.northbound.ovn.tests.support.copies import running_copy
-from ansible_collections.northbound.ovn.tests.support.preview_networks import (
+from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.samples.preview_networks import (
     FAR,
     FEATURES,
     FLOATING,
@@ -31,7 +32,6 @@ from ansible_collections.northbound.ovn.tests.support.preview_networks import (
     network,
     ports_of,
 )
-from ansible_collections.northbound.ovn.tests.support.programs import suites
 
 RELEASES = list(suites())
 HOSTS = {**WORKLOADS, "world": "192.0.2.100"}

@@ -30,11 +30,11 @@ from ansible_collections.northbound.ovn.tests.integration.verify.proof.test_proo
     ip,
     network,
 )
+from ansible_collections.northbound.ovn.tests.support.generators.rules import Document, neighbors, networks, packets
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, ROOT, program, program_of, suites
-from ansible_collections.northbound.ovn.tests.support.random_rules import Document, neighbors, networks, packets
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 from hypothesis import HealthCheck, Phase, given, settings
 from jinja2 import Environment
 

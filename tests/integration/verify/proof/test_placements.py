@@ -10,7 +10,7 @@ from collections.abc import Iterable
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.copies import install
-from ansible_collections.northbound.ovn.tests.support.judge_placements import (
+from ansible_collections.northbound.ovn.tests.support.judges.placements import (
     Row,
     acl,
     checks,

@@ -21,9 +21,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client 
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.parse import steps
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import Program, TracedServer
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdict import judge
-from ansible_collections.northbound.ovn.tests.support.ovn import Site
-from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.random_rules import (
+from ansible_collections.northbound.ovn.tests.support.generators.rules import (
     RECEIVERS,
     SENDERS,
     SWITCHES,
@@ -33,9 +31,11 @@ from ansible_collections.northbound.ovn.tests.support.random_rules import (
     networks,
     packets,
 )
+from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace, site_with
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace, site_with
 from hypothesis import HealthCheck, Phase, given, settings
 
 Result = dict[str, Any]

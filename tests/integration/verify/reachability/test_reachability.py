@@ -27,8 +27,8 @@ from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, nbctl, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, TASK_TIMEOUT
-from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
 
 Result = dict[str, Any]
 WEB, DB = {"switches": ["web"]}, {"switches": ["db"]}

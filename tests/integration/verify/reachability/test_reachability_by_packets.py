@@ -18,7 +18,7 @@ from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module, warning_texts
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 
 Result = dict[str, Any]
 NEWEST = list(suites())[-1]

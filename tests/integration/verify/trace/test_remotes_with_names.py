@@ -9,12 +9,12 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.fakes.resolver import Resolver
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import INSTALLED, program, suites
-from ansible_collections.northbound.ovn.tests.support.resolver import Resolver
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace, site_with
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace, site_with
 
 PORTS = [{"name": f"web-{n}", "addresses": [f"02:00:00:00:00:0{n} 10.1.0.{n}"]} for n in (1, 2)]
 NETWORK = {"logical_switches": [{"name": "web", "ports": PORTS}]}

@@ -15,7 +15,7 @@ from ansible_collections.northbound.ovn.tests.integration.verify.reachability.te
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 
 TEAM = """
 ls-add {0} -- lsp-add {0} {0}-vm -- lsp-set-addresses {0}-vm "02:00:00:00:01:11 10.1.0.11"

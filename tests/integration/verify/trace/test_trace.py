@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, nbctl, ovn_trace
 
 Result = dict[str, Any]
 

@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import nbctl, simulation, site_with
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl, simulation, site_with
 
 Result = dict[str, Any]
 SHOP = {

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import simulation, site_with
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import simulation, site_with
 
 Row = dict[str, Any]
 OUTSIDE = {"from": "world", "source": "192.0.2.99", "source_mac": "02:00:00:00:99:01"}

@@ -22,7 +22,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.trace
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 
 Row = dict[str, Any]
 BACKENDS = [f"10.8.0.{number}:80" for number in (1, 2, 3)]

@@ -15,8 +15,8 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Site, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, nbctl, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
-from ansible_collections.northbound.ovn.tests.support.traced_network import build, nbctl, ovn_trace
 
 NEWEST = list(suites())[-1]
 MATRIX = [

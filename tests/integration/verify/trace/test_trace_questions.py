@@ -17,9 +17,9 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import is_address
-from ansible_collections.northbound.ovn.tests.support.fabric import Fabric, Question
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.traffic.fabric import Fabric, Question
 
 Result = dict[str, Any]
 DATA = Path(__file__).parent / "questions"

@@ -16,7 +16,12 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base import errors
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import connection
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import PATIENCE, Client, Select
-from ansible_collections.northbound.ovn.tests.support.scripted_server import DATABASE, ScriptedServer, Session, reply
+from ansible_collections.northbound.ovn.tests.support.fakes.scripted_server import (
+    DATABASE,
+    ScriptedServer,
+    Session,
+    reply,
+)
 
 NAMES = Select("Logical_Switch", (), ("name",))
 # Braces, quotes and backslashes within strings, and characters of several bytes, all need a real decoder.

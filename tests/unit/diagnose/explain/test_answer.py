@@ -38,7 +38,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.r
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.resolution import link_fault
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.sightings import Observed
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.explain import explanation
-from ansible_collections.northbound.ovn.tests.support.explain_results import (
+from ansible_collections.northbound.ovn.tests.support.samples.explain_results import (
     ADDRESSES,
     FIRST_NUMBER,
     MACS,

@@ -10,7 +10,7 @@ import time
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.flow_trace import read_trace, trace
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import PacketKind
-from ansible_collections.northbound.ovn.tests.support.explain_results import seen_packet
+from ansible_collections.northbound.ovn.tests.support.samples.explain_results import seen_packet
 
 
 def test_trace_through_the_bridge_of_the_underlay():

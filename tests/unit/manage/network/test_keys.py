@@ -18,10 +18,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.def
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups import security_groups
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_marks import KIND_OF_KEY
-from ansible_collections.northbound.ovn.tests.support.network_edits import PATHS
-from ansible_collections.northbound.ovn.tests.support.network_keys import SCHEMA, SECTIONS, generated_files
+from ansible_collections.northbound.ovn.tests.support.generators.definitions import random_definition
+from ansible_collections.northbound.ovn.tests.support.generators.network_edits import PATHS
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.random_definitions import random_definition
+from ansible_collections.northbound.ovn.tests.support.project.network_keys import SCHEMA, SECTIONS, generated_files
 from jsonschema import Draft7Validator
 
 VALIDATOR = Draft7Validator(json.loads(SCHEMA.read_text()))

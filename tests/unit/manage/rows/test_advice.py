@@ -12,9 +12,9 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.schema import Schema
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.advice import SHOWN, advice, summary
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.desired import desired
-from ansible_collections.northbound.ovn.tests.support.declarations import entities
-from ansible_collections.northbound.ovn.tests.support.derived_schemas import RELEASES
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
+from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import RELEASES
 
 ENTITIES = {entity.table: entity for entity in entities() if entity.database == "OVN_Northbound"}
 OLD = Schema(oldest_and_newest("ovn-nb")[0].read_text())

@@ -20,8 +20,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare
     Ref,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import VERSIONS, needs
-from ansible_collections.northbound.ovn.tests.support.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, schemas
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
 
 pytestmark = pytest.mark.also_on_sid
 

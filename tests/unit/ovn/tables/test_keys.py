@@ -11,8 +11,8 @@ from functools import cache
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Column
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.forms import Number
-from ansible_collections.northbound.ovn.tests.support.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, suites
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
 
 pytestmark = pytest.mark.also_on_sid
 

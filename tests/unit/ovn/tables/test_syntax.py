@@ -25,8 +25,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.forms i
     Words,
     formed,
 )
-from ansible_collections.northbound.ovn.tests.support.declarations import entities
-from ansible_collections.northbound.ovn.tests.support.values import valid
+from ansible_collections.northbound.ovn.tests.support.generators.options import valid
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 

@@ -11,7 +11,7 @@ from pathlib import Path
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis.controller_keys import BY_KEY
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import VERSIONS
-from ansible_collections.northbound.ovn.tests.support.declarations import entities
+from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
 
 HEAD, *ROWS = (
     line.split() for line in Path(__file__).with_name("upstream").joinpath("keys.txt").read_text().splitlines()

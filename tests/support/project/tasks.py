@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sources import load_yaml
+from ansible_collections.northbound.ovn.tests.support.project.sources import load_yaml
 
 
 def _tasks(data: Any) -> Iterator[dict[str, Any]]:

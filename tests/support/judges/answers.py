@@ -44,11 +44,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdi
     Verdict,
 )
 from ansible_collections.northbound.ovn.tests.support.copies import running_copy
-from ansible_collections.northbound.ovn.tests.support.judge_faults import Disturbance, disturbed
+from ansible_collections.northbound.ovn.tests.support.judges.faults import Disturbance, disturbed
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
 
 Row = dict[str, Any]
 Pair = tuple[str, str]  # a sender and a receiver

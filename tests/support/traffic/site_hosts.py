@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.frame
 from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.message import Message, Phase, Said
 from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.services import write_dhcp
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.ip_stack import Host, PhysicalRouter
-from ansible_collections.northbound.ovn.tests.support.frames import answer
+from ansible_collections.northbound.ovn.tests.support.traffic.frames import answer
 
 CLIENT = {4: "203.0.113.7", 6: "2001:db8:ffff::7"}
 _DHCP_PORTS = (68, 67)

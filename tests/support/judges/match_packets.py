@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.fields i
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.wire import Wire, control
+from ansible_collections.northbound.ovn.tests.support.traffic.wire import Wire, control
 
 # The packets in the syntax of Open vSwitch, which builds them. The tests recognise them by the last bytes of eth.src.
 _ETHER = "in_port(0),eth(src={src},dst={dst}),"

@@ -15,7 +15,7 @@ import sys
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from ansible_collections.northbound.ovn.tests.support.scenario_references import PRODUCT, Tree
+from ansible_collections.northbound.ovn.tests.support.project.scenario_references import PRODUCT, Tree
 
 # These files only matter to a scenario that names them.
 _PASSIVE = re.compile(

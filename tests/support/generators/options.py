@@ -22,7 +22,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables import 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables import keys as _keys
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Child, Column, Entity
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.forms import Check, Form, ListOf, Number, Words
-from ansible_collections.northbound.ovn.tests.support.referenced_rows import NAMES
+from ansible_collections.northbound.ovn.tests.support.samples.referenced_rows import NAMES
 from hypothesis import strategies as st
 
 Strategy = st.SearchStrategy[Any]

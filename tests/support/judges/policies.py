@@ -16,9 +16,9 @@ from itertools import permutations, product
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.tests.support.pod_packets import Case, Probe, Row
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.traffic.pod_packets import Case, Probe, Row
 
 PYTHON = CACHE / "venv-analyzer/bin/python"
 PODS = [f"{namespace}/{name}" for namespace, name in product("xyz", "abc")]

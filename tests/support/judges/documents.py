@@ -14,20 +14,20 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.tests.support.daemon_complaints import TOLD, is_finding, kind_of
-from ansible_collections.northbound.ovn.tests.support.document_coverage import reached
-from ansible_collections.northbound.ovn.tests.support.documents import paths_in
-from ansible_collections.northbound.ovn.tests.support.every_table_document import (
-    CHASSIS,
-    NETWORK,
-    PHYSICAL_NETWORK,
-    PLUGGED,
-)
+from ansible_collections.northbound.ovn.tests.support.generators.document_coverage import reached
+from ansible_collections.northbound.ovn.tests.support.generators.documents import paths_in
+from ansible_collections.northbound.ovn.tests.support.judges.daemon_complaints import TOLD, is_finding, kind_of
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.samples.every_table_document import (
+    CHASSIS,
+    NETWORK,
+    PHYSICAL_NETWORK,
+    PLUGGED,
+)
 
 Document = dict[str, Any]
 _COMPLAINT = re.compile(r"\|(?:WARN|ERR|EMER)\||assertion .* failed")

@@ -15,7 +15,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.fields i
     ORDINAL,
     Field,
 )
-from ansible_collections.northbound.ovn.tests.support.match_oracle import ADDRESS_SETS, PORT_GROUPS
+from ansible_collections.northbound.ovn.tests.support.judges.match_oracle import ADDRESS_SETS, PORT_GROUPS
 
 _RELATIONS = ("==", "!=", "<", "<=", ">", ">=")
 _PIECES = (

@@ -18,7 +18,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any
 
 import yaml
-from ansible_collections.northbound.ovn.tests.support.sources import python_nodes
+from ansible_collections.northbound.ovn.tests.support.project.sources import python_nodes
 
 PRODUCT = ("plugins/", "roles/", "playbooks/")
 _SHARED = "molecule/resources"

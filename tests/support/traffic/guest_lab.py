@@ -12,12 +12,12 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.tests.support.guests import Guest, System, build_musl_lookup
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.traffic.guests import Guest, System, build_musl_lookup
 
 WEB = ["172.29.1.0/24", "fd00:1::/64"]
 DB = ["172.29.2.0/24", "fd00:2::/64"]

@@ -11,8 +11,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
+from ansible_collections.northbound.ovn.tests.support.generators.topologies import NEIGHBORS, UPSTREAM, ZONE
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
-from ansible_collections.northbound.ovn.tests.support.random_topologies import NEIGHBORS, UPSTREAM, ZONE
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 Row = dict[str, Any]

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Kind
-from ansible_collections.northbound.ovn.tests.support.unusual_documents import rows_in
+from ansible_collections.northbound.ovn.tests.support.generators.unusual_documents import rows_in
 
 
 def reached(document: dict[str, Any]) -> Iterator[str]:

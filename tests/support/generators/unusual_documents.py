@@ -13,9 +13,15 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Kind
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Column
-from ansible_collections.northbound.ovn.tests.support.documents import PLACES, Document, changed, has, with_random_rows
-from ansible_collections.northbound.ovn.tests.support.every_table_document import CHASSIS, PHYSICAL_NETWORK
-from ansible_collections.northbound.ovn.tests.support.values import valid
+from ansible_collections.northbound.ovn.tests.support.generators.documents import (
+    PLACES,
+    Document,
+    changed,
+    has,
+    with_random_rows,
+)
+from ansible_collections.northbound.ovn.tests.support.generators.options import valid
+from ansible_collections.northbound.ovn.tests.support.samples.every_table_document import CHASSIS, PHYSICAL_NETWORK
 from hypothesis import strategies as st
 
 Strategy = st.SearchStrategy[Any]

@@ -20,9 +20,9 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import free_port
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.site_hosts import Guest, Outside
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
-from ansible_collections.northbound.ovn.tests.support.wire import Lines, Wire
+from ansible_collections.northbound.ovn.tests.support.traffic.site_hosts import Guest, Outside
+from ansible_collections.northbound.ovn.tests.support.traffic.wire import Lines, Wire
 
 # Each chassis has the bridge mapping. A gateway only takes over if BFD reaches another chassis, so there is a third
 # one.

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Branch, Kind
-from ansible_collections.northbound.ovn.tests.support.values import identity, options
+from ansible_collections.northbound.ovn.tests.support.generators.options import identity, options
 from hypothesis import strategies as st
 
 Document = dict[str, Any]

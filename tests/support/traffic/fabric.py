@@ -10,14 +10,14 @@ from pathlib import Path
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.frames import mac_bytes
-from ansible_collections.northbound.ovn.tests.support.frames import answer, end, ends, packet, vlan_of
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.traced_network import ovn_trace
-from ansible_collections.northbound.ovn.tests.support.wire import Lines, Wire
+from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.traffic.frames import answer, end, ends, packet, vlan_of
+from ansible_collections.northbound.ovn.tests.support.traffic.wire import Lines, Wire
 
 WORLD = "world"
 PATIENCE = 1.0  # seconds until a packet that does not arrive counts as lost
