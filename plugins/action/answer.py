@@ -19,7 +19,7 @@ SPEC = {
 
 
 class ActionModule(ActionBase):
-    """What Ansible loads."""
+    """The `answer` action plugin."""
 
     _requires_connection = False
 

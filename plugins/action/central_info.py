@@ -10,4 +10,4 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.list_action i
 
 
 class ActionModule(ComparisonAction):
-    """What Ansible loads."""
+    """The `central_info` action plugin."""

@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import p
 
 
 class ActionModule(ComparisonAction):
-    """What Ansible loads."""
+    """The `deployment_info` action plugin."""
 
     def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Run the module. A host without netaddr, as before its first deployment, returns an incomplete comparison."""

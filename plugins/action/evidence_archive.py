@@ -28,7 +28,7 @@ SPEC = {
 
 
 class ActionModule(ActionBase):
-    """What Ansible loads."""
+    """The `evidence_archive` action plugin."""
 
     _requires_connection = False
 

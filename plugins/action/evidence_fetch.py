@@ -33,7 +33,7 @@ def _standing(given: Any) -> dict[str, Any]:
 
 
 class ActionModule(ActionBase):
-    """What Ansible loads."""
+    """The `evidence_fetch` action plugin."""
 
     def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Run the module, and keep its files or the reason for its failure."""

@@ -19,7 +19,7 @@ SPEC = {"src": {"type": "path", "required": True}, "directory": {"type": "path",
 
 
 class ActionModule(ActionBase):
-    """What Ansible loads."""
+    """The `evidence_keep` action plugin."""
 
     def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Upload the file if the host has room for it, and remove it from the controller."""

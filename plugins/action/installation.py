@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.list_action i
 
 
 class ActionModule(ListAction):
-    """What Ansible loads."""
+    """The `installation` action plugin."""
 
     def module_options(self, options: dict[str, Any], task_vars: Mapping[str, Any]) -> dict[str, Any]:
         """Replace the sources with checksums, and add the contents if the task writes files."""

@@ -10,4 +10,4 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.summary_first
 
 
 class ActionModule(SummaryFirstAction):
-    """What Ansible loads."""
+    """The `network` action plugin."""

@@ -35,7 +35,7 @@ def _is_locked(result: dict[str, Any]) -> bool:
 
 
 class ActionModule(ActionBase):
-    """What Ansible loads."""
+    """The `packages` action plugin."""
 
     _variables: dict[str, Any]
 

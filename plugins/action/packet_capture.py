@@ -20,7 +20,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_inter
 
 
 class ActionModule(ActionBase):
-    """What Ansible loads."""
+    """The `packet_capture` action plugin."""
 
     def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Check the destination, run the module, and write its packets."""

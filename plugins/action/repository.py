@@ -49,7 +49,7 @@ _LOST = (
 
 
 class ActionModule(ActionBase):
-    """What Ansible loads. It is also the `CentralHost` of a run."""
+    """The `repository` action plugin. It is also the `CentralHost` of a run."""
 
     _variables: dict[str, Any]
     _diffs: list[Result]

@@ -182,7 +182,7 @@ def _check_keys(document: Mapping[Any, Any]) -> None:
 
 
 class FilterModule:
-    """What Ansible loads."""
+    """Registers the filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {"diagram": returns_text(diagram)}

@@ -57,7 +57,7 @@ def expectations_from_connections(record: Any) -> list[dict[str, Any]]:
 
 
 class FilterModule:
-    """What Ansible loads."""
+    """Registers the filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {"expectations_from_connections": returns_text(expectations_from_connections)}

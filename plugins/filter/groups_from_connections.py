@@ -96,7 +96,7 @@ def groups_from_connections(
 
 
 class FilterModule:
-    """What Ansible loads."""
+    """Registers the filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {"groups_from_connections": returns_text(groups_from_connections)}

@@ -53,7 +53,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted imp
 
 
 class FilterModule:
-    """What Ansible loads."""
+    """Registers the filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {"host_addresses": returns_text(host_addresses)}

@@ -209,7 +209,7 @@ def kubernetes_objects(
 
 
 class FilterModule:
-    """What Ansible loads."""
+    """Registers the filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {"kubernetes_objects": returns_text(kubernetes_objects)}

@@ -76,7 +76,7 @@ def _quoted(name: Any) -> str:
 
 
 class FilterModule:
-    """What Ansible loads."""
+    """Registers the filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {"match_string": returns_text(match_string)}

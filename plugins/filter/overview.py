@@ -77,7 +77,7 @@ def overview(result: Any, format: str = "html", title: Any = "") -> str:
 
 
 class FilterModule:
-    """What Ansible loads."""
+    """Registers the filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {"overview": returns_text(overview)}

@@ -118,7 +118,7 @@ def security_groups(groups: Any, prefix: str = "sg", ports: Mapping[str, Any] | 
 
 
 class FilterModule:
-    """What Ansible loads."""
+    """Registers the filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., Any]]:
         return {"security_groups": returns_text(security_groups)}

@@ -84,7 +84,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.inventory imp
 
 
 class InventoryModule(RowInventory):
-    """What Ansible loads."""
+    """The `chassis` inventory plugin."""
 
     NAME = "northbound.ovn.chassis"
     GROUP = VARIABLE = "ovn_chassis"

@@ -123,7 +123,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.inventory imp
 
 
 class InventoryModule(RowInventory):
-    """What Ansible loads."""
+    """The `workloads` inventory plugin."""
 
     NAME = "northbound.ovn.workloads"
     GROUP = "ovn_workloads"

@@ -62,7 +62,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted imp
 
 
 class LookupModule(LookupBase):
-    """What Ansible loads."""
+    """The `document` lookup plugin."""
 
     def run(self, terms: list[str], variables: dict[str, Any] | None = None, **kwargs: Any) -> list[Any]:
         """Return the document of each path."""

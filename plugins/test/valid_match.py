@@ -30,7 +30,7 @@ def valid_match(text: Any, release: str = "") -> bool:
 
 
 class TestModule:
-    """What Ansible loads."""
+    """Registers the `valid_match` test."""
 
     def tests(self) -> dict[str, Callable[..., bool]]:
         return {"valid_match": valid_match}

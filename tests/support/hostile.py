@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Texts that create a file if Ansible evaluates them as a template, and playbooks on each supported ansible-core."""
+"""Strings that create a file if Ansible evaluates them as a template, and playbooks on each supported ansible-core."""
 
 from __future__ import annotations
 

@@ -29,7 +29,7 @@ Result = dict[str, Any]
 UNMET = "unmet"  # for `fails`: a module has completed its test of the network, and the network has failed it
 _USUAL_TIMEOUT = 30
 
-# Warnings about texts that name missing rows, and about rows that lack a value: most tests and examples have no
+# Warnings about strings that name missing rows, and about rows that lack a value: most tests and examples have no
 # complete network.
 INCOMPLETE = ("does not exist, so OVN ignores this value", "there is no port", "missing, so")
 REMOVED = "prune removes "  # many tests remove ACLs that drop
@@ -123,7 +123,7 @@ def load(name: str) -> ModuleType:
 
 
 def warning_texts(result: Mapping[str, Any]) -> list[str]:
-    """Return the texts of a module's warnings, which newer releases of ansible-core wrap."""
+    """Return the strings of a module's warnings, which newer releases of ansible-core wrap."""
     return [
         str(warning["event"]["msg"] if isinstance(warning, dict) else warning)
         for warning in result.get("warnings") or ()

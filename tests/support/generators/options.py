@@ -108,7 +108,7 @@ VALID: dict[Check, Strategy] = {
 
 
 def valid(check: Check) -> Strategy:
-    """Generate valid texts for a check."""
+    """Generate valid strings for a check."""
     if isinstance(check, Number):
         return st.integers(check.least, min(check.most, check.least + 3)).map(str) | st.integers(
             check.least, check.most

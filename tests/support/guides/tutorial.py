@@ -6,7 +6,7 @@
     python tutorial.py PAGE
 
 A block that begins with "# NAME" is a file, and one with "# at the end of NAME" extends it. Each line of a shell block
-is a command, which must succeed unless it ends with "# fails". The lines of a text block must be in the output of the
+is a command, which must succeed unless it ends with "# fails". The lines of a string block must be in the output of the
 shell block before it; "..." stands for any text. "~/" is a temporary directory.
 """
 

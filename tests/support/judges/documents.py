@@ -293,12 +293,12 @@ def _without_none(value: Any) -> Any:
 
 
 def _has(text: str, value: str) -> bool:
-    """Return whether a text contains a value that is not a part of a longer one."""
+    """Return whether a string contains a value that is not a part of a longer one."""
     return value in text and re.search(rf"(?<![\w.]){re.escape(value)}(?![\w.])", text) is not None
 
 
 def _texts(value: Any) -> set[str]:
-    """Return the texts in a document without the names of rows, since a row can have several faults."""
+    """Return the strings in a document without the names of rows, since a row can have several faults."""
     if isinstance(value, dict):
         return set().union(*(_texts(inner) for key, inner in value.items() if key != "name"))
     if isinstance(value, list):

@@ -190,7 +190,7 @@ def _analyzed(objects: list[Row], directory: Path) -> list[tuple[str, ...]]:
 
 
 def _has(text: str, protocol: str, port: int) -> bool:
-    """Whether connections as the analyzer prints them include one. A text in another form is an error."""
+    """Whether connections as the analyzer prints them include one. A string in another form is an error."""
     if text == "All connections":
         return True
     if text.startswith("All but "):

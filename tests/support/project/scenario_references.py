@@ -146,7 +146,7 @@ class Tree:
         return files | self._below[f"roles/{name}"]
 
     def _called(self, values: set[str], is_lab: bool) -> set[str]:
-        """Return the files of the plugins, roles and playbooks that some texts call."""
+        """Return the files of the plugins, roles and playbooks that some strings call."""
         text = "\n".join(values)
         names = set(re.findall(r"northbound\.ovn\.(\w+)", text))
         names.update(re.findall(r"northbound\.ovn\.plan(?:\(|', )'(\w+)'", text))
@@ -160,7 +160,7 @@ class Tree:
         return files
 
     def _paths(self, text: str, directories: Iterable[PurePosixPath]) -> set[str]:
-        """Return the files that the paths in a text mean, relative to any of the directories."""
+        """Return the files that the paths in a string mean, relative to any of the directories."""
         paths = re.findall(r"[\w@./-]*[./][\w@./-]*(?![\w@./{-])", text)
         relative_paths = {re.sub(r"^(\.*/)+", "", path).rstrip("/.") for path in paths} - {""}
         files: set[str] = set()
@@ -181,7 +181,7 @@ class Tree:
         return files
 
     def _named(self, file: str, texts: Iterable[str]) -> set[str]:
-        """Return what the texts of a file can mean."""
+        """Return what the strings of a file can mean."""
         values = set(texts)
         text = "\n".join(values)
         directories = PurePosixPath(file).parents

@@ -29,6 +29,12 @@ MAY_IMPORT = {
     "_diagnose": {"_base", "_ovn", "_manage", "_deploy", "_verify"},
     "_task": {"_base", "_ovn", "_manage", "_deploy", "_verify", "_diagnose"},
 }
+# The stages of the large packages. Each stage imports only earlier ones, and the package's own files use them all.
+STAGES = {
+    "_manage/network": ("definition", "allocation", "generate", "checks", "changes"),
+    "_manage/topology": ("document", "ownership", "planner", "checks", "export", "history"),
+    "_diagnose/explain": ("ends", "path", "causes", "report"),
+}
 
 
 def _files(directory: Path) -> list[Path]:
@@ -98,6 +104,23 @@ def test_packages_do_not_import_each_other_in_a_circle() -> None:
     for path in _files(MODULE_UTILS) + _files(PLUGIN_UTILS):
         imports[_package(path)] |= {_package(imported) for imported in _imported_files(path)} - {_package(path)}
     assert len(list(graphlib.TopologicalSorter(imports).static_order())) > len(MAY_IMPORT)
+
+
+@pytest.mark.parametrize("package", STAGES)
+def test_stages_import_only_earlier_stages(package: str) -> None:
+    top = MODULE_UTILS / package
+    stages = [top / name for name in STAGES[package]]
+    assert {path.parent for path in _files(top)} == {top, *stages}
+    for position, stage in enumerate(stages):
+        for path in _files(stage):
+            for imported in _imported_files(path):
+                if top in imported.parents:
+                    assert imported.parent in stages[: position + 1], f"{path} imports {imported}"
+
+
+def test_files_do_not_import_each_other_in_a_circle() -> None:
+    imports = {path: _imported_files(path) for path in _files(MODULE_UTILS) + _files(PLUGIN_UTILS)}
+    assert len(list(graphlib.TopologicalSorter(imports).static_order())) == len(imports)
 
 
 def test_only_modules_use_module_utils() -> None:

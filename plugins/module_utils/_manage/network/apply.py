@@ -27,10 +27,10 @@ from ..topology.history.record import Record
 from ..topology.ownership.journal import Journal
 from ..topology.ownership.managed_elsewhere import ColumnKey, places
 from ..topology.ownership.options import Ownership, ownership_of
-from .allocation.allocate import AddressSpace, Holdings, choose, choose_gateways
-from .allocation.assigned import holdings_of
+from .allocation.allocate import AddressSpace, AssignedAddresses, choose, choose_gateways
+from .allocation.assigned import assigned_addresses
 from .allocation.chassis import ChassisNetworks, gateways_for, tunnel_mtu
-from .allocation.foreign_rows import Others, Physical
+from .allocation.foreign_rows import ForeignRows, PhysicalSwitch
 from .allocation.peer_links import Peering, read_peering
 from .allocation.subnet_identity import keep_health_check_sources, renamed_switches, with_earlier_gateways
 from .checks.external_dhcp import filtered_server_warnings, unknown_address_warnings
@@ -47,7 +47,7 @@ from .checks.site import (
     resolver_warnings,
 )
 from .definition.model import DesiredNetwork
-from .generate.compile import Compilation, SiteFacts, compile_network
+from .generate.compile import CompiledNetwork, SiteFacts, compile_network
 from .generate.document import SourcedDocument
 from .generate.peer_snat import changed_sets_of_peers, new_public_addresses, public_addresses
 from .generate.row_names import new_names, repairs
@@ -142,7 +142,7 @@ class _Attempt:
     results: dict[str, Any] = field(default_factory=dict)
     warnings: list[str] = field(default_factory=list)
     peer_warnings: list[str] = field(default_factory=list)
-    compiled: Compilation = field(init=False)
+    compiled: CompiledNetwork = field(init=False)
 
     def source(self) -> DocumentSource:
         """Read the database, and return the document."""
@@ -150,32 +150,34 @@ class _Attempt:
         journal = Journal(client)
         stored = read_stored_network(client, self.network.name)
         network = self.network = with_earlier_gateways(self.network, stored)
-        holdings = holdings_of(stored)
-        keep_health_check_sources(network, stored, holdings)
-        limit = prune_limit(network, stored, holdings, self.guards.limit, self.guards.is_absent)
-        others = Others(client, network, stored)
+        assigned = assigned_addresses(stored)
+        keep_health_check_sources(network, stored, assigned)
+        limit = prune_limit(network, stored, assigned, self.guards.limit, self.guards.is_absent)
+        others = ForeignRows(client, network, stored)
         physical = others.physical(network.uplink.segment) if network.uplink and network.uplink.segment else None
-        is_same_uplink = physical is None or holdings.switch in (None, physical.switch)
-        choices = choose(network, holdings, others.taken, is_same_uplink, others.used_in_network, self.guards.reserved)
+        is_same_uplink = physical is None or assigned.switch in (None, physical.switch)
+        allocation = choose(
+            network, assigned, others.taken, is_same_uplink, others.used_in_network, self.guards.reserved
+        )
         peering = read_peering(client, network, stored)
-        site = self._site_facts(physical, holdings, others, peering)
+        site = self._site_facts(physical, assigned, others, peering)
 
-        rows = compile_network(network, choices, site)
+        rows = compile_network(network, allocation, site)
         self._keep_switches(rows, renamed_switches(network, stored))
         matches = Matches()
         problems = Problems(matches, NetworkWording(network, rows), rows.is_canonical)
         self.nodes = nodes(rows.document, problems)
         problems.raise_if_any()
-        public = new_public_addresses(network, choices, rows)
+        public = new_public_addresses(network, allocation, rows)
         sets_of_peers = changed_sets_of_peers(network, peering.networks, public_addresses(stored), public)
         self.nodes += nodes({"address_sets": sets_of_peers}, problems)
 
-        self.compiled = Compilation(stored, holdings, network, choices, site, rows)
+        self.compiled = CompiledNetwork(stored, assigned, network, allocation, site, rows)
         self.peer_warnings = list(self._peer_warnings())
         self.warnings = list(self._warnings(others))
         self.warnings += match_warnings(client, self.nodes, matches, _groups_of_peers(network))
         has_userspace = any(chassis.is_userspace for chassis in self.chassis or ())
-        self.results = network_results(network, choices, site, rows.document, has_userspace)
+        self.results = network_results(network, allocation, site, rows.document, has_userspace)
         ownership = self._ownership(rows, stored, limit, problems)
         ownership = replace(
             ownership,
@@ -193,20 +195,20 @@ class _Attempt:
             if switch["name"] in uuids and not any(self.client.select(namesakes)):
                 switch["uuid"] = uuids[switch["name"]]
 
-    def _warnings(self, others: Others) -> Iterator[str]:
+    def _warnings(self, others: ForeignRows) -> Iterator[str]:
         network = self.network
         stored = self.compiled.stored
-        choices = self.compiled.choices
+        allocation = self.compiled.allocation
         site = self.compiled.site
         yield from network.warnings
         if self.chassis is not None:
             yield from chassis_warnings(network, site, self.chassis)
-            yield from host_route_warnings(network, choices, site, self.chassis)
+            yield from host_route_warnings(network, allocation, site, self.chassis)
         yield from filtered_server_warnings(network)
         yield from unknown_address_warnings(network)
         yield from dns_name_warnings(network)
-        yield from large_reply_warnings(network, choices, site)
-        yield from rule_warnings(network, choices)
+        yield from large_reply_warnings(network, allocation, site)
+        yield from rule_warnings(network, allocation)
         yield from self.peer_warnings
         if network.peers:
             from .checks.peers import confusion_warnings
@@ -218,7 +220,7 @@ class _Attempt:
 
     def _peer_warnings(self) -> Iterator[str]:
         links = self.compiled.site.links
-        yield from listener_warnings(self.network, self.compiled.choices, links)
+        yield from listener_warnings(self.network, self.compiled.allocation, links)
         if self.network.peers:
             from .checks.peer_reachability import PeerReach
             from .checks.peers import peer_warnings
@@ -231,7 +233,7 @@ class _Attempt:
         from .checks.aliases import alias_warnings
         from .checks.peer_reachability import PeerReach
 
-        yield from alias_warnings(self.network, self.compiled.choices, self.compiled.stored)
+        yield from alias_warnings(self.network, self.compiled.allocation, self.compiled.stored)
         if "DNS" in tables and self.network.workloads:
             yield from resolver_warnings(self.client)
         if tables & {"ACL", "NAT", "Logical_Router_Port"}:
@@ -245,25 +247,27 @@ class _Attempt:
         return loss_warning(self.network.name, NetworkComparison(self.compiled, keeps_chassis).losses())
 
     def _site_facts(
-        self, physical: Optional[Physical], holdings: Holdings, others: Others, peering: Peering
+        self, physical: Optional[PhysicalSwitch], assigned: AssignedAddresses, others: ForeignRows, peering: Peering
     ) -> SiteFacts:
         schema = self.client.schema
         foreign = others.in_router() if self.network.uplink else RouterRows()
         return SiteFacts(
             physical=physical,
-            gateways=self._gateways(physical, holdings, others),
+            gateways=self._gateways(physical, assigned, others),
             mtu=tunnel_mtu(self.chassis or ()),
             release=parse_version(release(schema.name, schema.version)),
             foreign=foreign,
             links=peering.links,
         )
 
-    def _gateways(self, physical: Optional[Physical], holdings: Holdings, others: Others) -> list[str]:
+    def _gateways(
+        self, physical: Optional[PhysicalSwitch], assigned: AssignedAddresses, others: ForeignRows
+    ) -> list[str]:
         if not physical or not self.network.uplink:
             return []
         if self.network.uplink.chassis:
             return self.network.uplink.chassis
-        held = holdings.chassis
+        held = assigned.chassis
         if self.chassis is None:
             candidates = held or list(INVENTED)
         else:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from .allocation.allocate import UPLINK, Choices
+from .allocation.allocate import UPLINK, Allocation
 from .definition.model import DesiredNetwork, Workload
 from .generate.compile import SiteFacts, mtu_of
 
@@ -15,7 +15,7 @@ _BRIDGE = "br-int"
 
 
 def network_results(
-    network: DesiredNetwork, choices: Choices, site: SiteFacts, document: dict[str, Any], userspace: bool
+    network: DesiredNetwork, allocation: Allocation, site: SiteFacts, document: dict[str, Any], userspace: bool
 ) -> dict[str, Any]:
     """Return the results.
 
@@ -23,24 +23,24 @@ def network_results(
     """
     results: dict[str, Any] = {"workloads": {}, "load_balancers": {}}
     for name, workload in network.workloads.items():
-        results["workloads"][name] = _workload(workload, choices, site, userspace)
+        results["workloads"][name] = _workload(workload, allocation, site, userspace)
     for balancer in network.balancers:
         if not balancer.is_forward:
-            results["load_balancers"][balancer.name] = _first_and_all(choices.of_balancer(balancer))
+            results["load_balancers"][balancer.name] = _first_and_all(allocation.of_balancer(balancer))
     if network.uplink:
-        results["uplink"] = {**_first_and_all(choices.addresses[UPLINK]), "chassis": site.gateways}
-    results["addresses"] = choices.saved()
+        results["uplink"] = {**_first_and_all(allocation.addresses[UPLINK]), "chassis": site.gateways}
+    results["addresses"] = allocation.saved()
     results["document"] = document
     return results
 
 
-def _workload(workload: Workload, choices: Choices, site: SiteFacts, userspace: bool) -> dict[str, Any]:
-    mac = choices.macs[workload.name]
-    floating = choices.addresses.get(("floating_ips", workload.name), [])
+def _workload(workload: Workload, allocation: Allocation, site: SiteFacts, userspace: bool) -> dict[str, Any]:
+    mac = allocation.macs[workload.name]
+    floating = allocation.addresses.get(("floating_ips", workload.name), [])
     return {
         "port": workload.port,
         "mac": mac,
-        "addresses": choices.addresses["workloads", workload.name],
+        "addresses": allocation.addresses["workloads", workload.name],
         "floating_ip": floating[0] if floating else None,
         "floating_ips": floating,
         "libvirt": _libvirt_interface(workload.port, mac, mtu_of(workload.subnet, site), userspace),

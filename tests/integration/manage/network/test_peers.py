@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation import peer_links as peering
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation import peer_links
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history import record
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import older
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_site
@@ -133,7 +133,7 @@ def test_both_sides_at_once(site: Networks, monkeypatch: pytest.MonkeyPatch) -> 
 
 
 def test_links_of_a_hub_get_different_addresses(site: Networks, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(peering, "digest", lambda *_names: bytes(4))  # all start at the same address
+    monkeypatch.setattr(peer_links, "digest", lambda *_names: bytes(4))  # all start at the same address
 
     def network(name: str, number: int, **peers: int) -> Options:
         cidrs = {peer: {"cidr": f"10.{other}.0.0/16"} for peer, other in peers.items()}

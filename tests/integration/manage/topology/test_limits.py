@@ -12,7 +12,6 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows import typed
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document import nodes as document
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
@@ -62,7 +61,7 @@ def test_long_values_in_errors() -> None:
 
 
 def test_too_many_rows_and_elements(monkeypatch: pytest.MonkeyPatch, nb: Ovsdb) -> None:
-    monkeypatch.setattr(document, "MOST_ROWS", 5)
+    monkeypatch.setattr(f"{nodes.__module__}.MOST_ROWS", 5)
     monkeypatch.setattr(typed, "MOST_ELEMENTS", 3)
     ports = [{"name": f"web-{number}"} for number in range(5)]
     with pytest.raises(InvalidValue, match="more than 5 rows; divide it"):

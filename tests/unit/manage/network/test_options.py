@@ -9,7 +9,10 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation.allocate import Holdings, choose
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation.allocate import (
+    AssignedAddresses,
+    choose,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.checks.rules import rule_warnings
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.generate.dns import records
@@ -103,7 +106,7 @@ def test_mistakes(options: dict[str, Any], option: str, words: str) -> None:
 
 def resolved(options: dict[str, Any]) -> tuple[Any, Any]:
     network = read_network(options)
-    return network, choose(network, Holdings(), lambda _space: {})
+    return network, choose(network, AssignedAddresses(), lambda _space: {})
 
 
 def test_copies_and_groups_of_a_subnet() -> None:

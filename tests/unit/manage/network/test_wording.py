@@ -9,7 +9,10 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation.allocate import Holdings, choose
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.allocation.allocate import (
+    AssignedAddresses,
+    choose,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.generate.compile import (
     SiteFacts,
@@ -26,7 +29,7 @@ SHOP = {"name": "shop", "subnets": {"web": {"cidr": "10.1.0.0/24"}}, "workloads"
 def _problems(document: dict[str, Any]) -> Problems:
     network = read_network({**SHOP, "document": document})
     site = SiteFacts(None, [], 1442, parse_version("25.03"), RouterRows(), {})
-    rows = compile_network(network, choose(network, Holdings(), lambda _domain: {}), site)
+    rows = compile_network(network, choose(network, AssignedAddresses(), lambda _domain: {}), site)
     problems = Problems(wording=NetworkWording(network, rows))
     nodes(rows.document, problems)
     return problems

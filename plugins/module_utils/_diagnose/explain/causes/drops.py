@@ -26,7 +26,7 @@ from ..ends.phrases import capitalized
 from ..path.connection import ConnectionPath
 from ..path.repairs import enable, remove_next_hop
 from ..path.trace import ROUTE, PacketTrace, TraceStep
-from . import duplicate_addresses as duplicates
+from . import duplicate_addresses
 from .default_deny import default_drop
 from .load_balancers import without_backend
 from .physical import localnet_lacks_unknown
@@ -67,7 +67,7 @@ def other_port_has_the_address(path: ConnectionPath) -> Iterator[Fault]:
     if step is None or step.outport not in path.ends:
         return
     if all(workload.port != step.outport for workload in (*path.targets.via, *path.targets.receivers)):
-        yield from duplicates.of_ends(path)
+        yield from duplicate_addresses.of_ends(path)
 
 
 def flow_drops_request(path: ConnectionPath) -> Iterator[Fault]:

@@ -16,10 +16,19 @@ from typing import NamedTuple, Optional
 from ...._ovn.fault import Code, Fault, Trait
 from ..ends.phrases import capitalized
 from ..path.connection import ConnectionPath
-from . import drops, nat, network_rules, peers, physical, ports, reply, routes
-from . import duplicate_addresses as duplicates
-from . import load_balancers as balancers
-from . import tcp_segments as segments
+from . import (
+    drops,
+    duplicate_addresses,
+    load_balancers,
+    nat,
+    network_rules,
+    peers,
+    physical,
+    ports,
+    reply,
+    routes,
+    tcp_segments,
+)
 from .platforms import in_words_of_owner
 from .sync import outdated_southbound
 
@@ -43,9 +52,9 @@ _STEPS_OF_THE_REQUEST = (
     # Whether it can get to another network. In a copy, another host can reply.
     _Step(peers.networks_are_not_connected, despite_reply=True),
     # Load balancers that it passes
-    _Step(balancers.passed_balancer_has_no_backend),
-    _Step(balancers.passed_balancer_is_on_a_gateway),
-    _Step(balancers.no_balancer_applies),
+    _Step(load_balancers.passed_balancer_has_no_backend),
+    _Step(load_balancers.passed_balancer_is_on_a_gateway),
+    _Step(load_balancers.no_balancer_applies),
     # Routes and NAT
     _Step(routes.routing_loop),
     _Step(routes.next_hop_is_the_router_itself),
@@ -62,7 +71,7 @@ _STEPS_OF_THE_REQUEST = (
     _Step(physical.exit_is_unusable),
     _Step(physical.reentry_lacks_mapping, despite_reply=True),
     # Where it arrives
-    _Step(duplicates.end_shares_its_address, despite_reply=True),
+    _Step(duplicate_addresses.end_shares_its_address, despite_reply=True),
     _Step(ports.receiver_is_down, despite_reply=True),
     _Step(physical.crossing_is_unusable, despite_reply=True),
     _Step(routes.next_hop_does_not_answer),
@@ -98,25 +107,25 @@ def _packets_are_lost(path: ConnectionPath) -> Iterator[Fault]:
 
 _STEPS_OF_THE_CONNECTION = (
     _Step(physical.host_does_not_forward, despite_reply=True),
-    _Step(balancers.balancer_takes_named_receiver, despite_reply=True),
+    _Step(load_balancers.balancer_takes_named_receiver, despite_reply=True),
     _Step(_request_is_stopped, despite_reply=True),
     _Step(physical.host_does_not_route_source, despite_reply=True),
     _Step(reply.reply_is_stopped),
     _Step(_packets_are_lost),
-    _Step(segments.data_is_dropped, despite_reply=True),
+    _Step(tcp_segments.data_is_dropped, despite_reply=True),
 )
 
 # These need not stop this packet, and all of them are reported.
 _STEPS_FOR_FAULTS = (
-    balancers.balancer_takes_address,
-    duplicates.of_ends,
-    duplicates.of_router_ports,
-    duplicates.of_floating_ip,
-    balancers.backends_are_offline,
-    balancers.backend_is_down,
-    balancers.equal_next_hop_is_down,
-    balancers.balancers_lack_service,
-    balancers.balancer_is_not_on_path,
+    load_balancers.balancer_takes_address,
+    duplicate_addresses.of_ends,
+    duplicate_addresses.of_router_ports,
+    duplicate_addresses.of_floating_ip,
+    load_balancers.backends_are_offline,
+    load_balancers.backend_is_down,
+    load_balancers.equal_next_hop_is_down,
+    load_balancers.balancers_lack_service,
+    load_balancers.balancer_is_not_on_path,
 )
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 
 def capitalized(text: str) -> str:
-    """Return a text as the beginning of a sentence."""
+    """Return a string as the beginning of a sentence."""
     return text[:1].upper() + text[1:]
 
 

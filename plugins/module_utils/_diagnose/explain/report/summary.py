@@ -30,7 +30,7 @@ def _is_of_platform(port: Mapping[str, Any]) -> bool:
 
 
 class Summary:
-    """The lines of a report: the verdict, and texts with labels.
+    """The lines of a report: the verdict, and strings with labels.
 
     :param ports: those of the path. In sentences, pods and nodes stand for them.
     """
@@ -42,7 +42,7 @@ class Summary:
         self._add_sentence(headline)
 
     def add(self, label: str, text: str) -> None:
-        """Add a text, unless it is empty."""
+        """Add a string, unless it is empty."""
         if text:
             self._add_sentence(f"{label:<8} {text}")
 

@@ -22,7 +22,7 @@ UPLINK: Key = ("uplink", "")
 MOST_GATEWAYS = 5  # each chassis with workloads monitors all of them by BFD
 
 
-class Held(NamedTuple):
+class Assignment(NamedTuple):
     """The addresses that an entry has in the database.
 
     :param where: the name of its subnet, or `uplink`; empty if it is not known.
@@ -34,20 +34,20 @@ class Held(NamedTuple):
 
 
 @dataclass
-class Holdings:
+class AssignedAddresses:
     """What a network has in the database.
 
     :param ports: the workload of each port.
     :param switch: that of its uplink; `chassis` are its gateways.
     """
 
-    held: dict[Key, Held] = field(default_factory=dict)
+    held: dict[Key, Assignment] = field(default_factory=dict)
     ports: dict[str, str] = field(default_factory=dict)
     switch: Optional[str] = None
     chassis: list[str] = field(default_factory=list)
 
 
-class Choices(NamedTuple):
+class Allocation(NamedTuple):
     """The addresses of a network: IP addresses by entry, and MAC addresses by workload."""
 
     addresses: dict[Key, list[str]]
@@ -78,12 +78,12 @@ def mac_of(*names: str) -> str:
 
 def choose(
     network: DesiredNetwork,
-    holdings: Holdings,
+    assigned: AssignedAddresses,
     read_taken: Callable[[AddressSpace], Mapping[int, str]],
     is_same_uplink: bool = True,
     read_avoided: Callable[[], set[int]] = set,
     reserved: Optional[Mapping[AddressSpace, set[int]]] = None,
-) -> Choices:
+) -> Allocation:
     """Return the addresses of a network.
 
     :param read_taken: returns the addresses of others, each with its holder.
@@ -91,9 +91,9 @@ def choose(
     :param read_avoided: returns the addresses that only a pin may take.
     :param reserved: more such addresses, by physical network.
     """
-    held = {key: Held("", *parse_numbers(" ".join(words))) for key, words in network.saved.items()}
-    held.update(_renamed(network, holdings))
-    existing = _existing(network, holdings, is_same_uplink)
+    held = {key: Assignment("", *parse_numbers(" ".join(words))) for key, words in network.saved.items()}
+    held.update(_renamed(network, assigned))
+    existing = _existing(network, assigned, is_same_uplink)
     avoided = _avoided(network)
     read_avoided = cache(read_avoided)
     addresses: dict[Key, list[str]] = {}
@@ -106,7 +106,7 @@ def choose(
     for name, subnet in network.subnets.items():
         if subnet.kept_gateways:
             addresses["gateways", name] = list(map(text_of, subnet.kept_gateways))
-    return Choices(addresses, _macs(network, held))
+    return Allocation(addresses, _macs(network, held))
 
 
 def pinned_addresses(network: DesiredNetwork) -> Iterator[tuple[Segment, Iterable[int]]]:
@@ -117,7 +117,7 @@ def pinned_addresses(network: DesiredNetwork) -> Iterator[tuple[Segment, Iterabl
 
 
 def _needs_by_space(
-    network: DesiredNetwork, held: Mapping[Key, Held], is_same_uplink: bool
+    network: DesiredNetwork, held: Mapping[Key, Assignment], is_same_uplink: bool
 ) -> dict[AddressSpace, dict[Key, Need]]:
     """Return the entries that need addresses in each address space, with those that they have."""
     needs: dict[AddressSpace, dict[Key, Need]] = {}
@@ -150,7 +150,7 @@ def _avoided(network: DesiredNetwork) -> set[int]:
 
 
 def _existing(
-    network: DesiredNetwork, holdings: Holdings, is_same_uplink: bool
+    network: DesiredNetwork, assigned: AssignedAddresses, is_same_uplink: bool
 ) -> dict[Optional[AddressSpace], set[int]]:
     """Return the addresses that the network has in each address space.
 
@@ -161,51 +161,51 @@ def _existing(
     if network.uplink and network.uplink.segment and is_same_uplink:
         spaces["uplink"] = network.uplink.segment
     existing: dict[Optional[AddressSpace], set[int]] = {}
-    for old in holdings.held.values():
+    for old in assigned.held.values():
         existing.setdefault(spaces.get(old.where), set()).update(old.addresses)
     return existing
 
 
-def _renamed(network: DesiredNetwork, holdings: Holdings) -> dict[Key, Held]:
+def _renamed(network: DesiredNetwork, assigned: AssignedAddresses) -> dict[Key, Assignment]:
     """Return what each entry holds, also under its earlier name.
 
     A workload that keeps the port of another name is renamed without `was`.
     """
-    held = dict(holdings.held)
+    held = dict(assigned.held)
     for name, workload in network.workloads.items():
         if workload.was is not None:
-            _check_was("workloads", name, workload.was, network.workloads, holdings, held)
-        if ("workloads", name) in holdings.held:
+            _check_was("workloads", name, workload.was, network.workloads, assigned, held)
+        if ("workloads", name) in assigned.held:
             continue
-        old_name = workload.was if ("workloads", workload.was) in holdings.held else holdings.ports.get(workload.port)
+        old_name = workload.was if ("workloads", workload.was) in assigned.held else assigned.ports.get(workload.port)
         if old_name is not None and old_name not in network.workloads:
             _move(held, "workloads", old_name, name)
             _move(held, "floating_ips", old_name, name)
     balancers = {balancer.name: balancer for balancer in network.balancers if not balancer.is_forward}
     for name, balancer in balancers.items():
         if balancer.was is not None:
-            _check_was("load_balancers", name, balancer.was, balancers, holdings, held)
+            _check_was("load_balancers", name, balancer.was, balancers, assigned, held)
             _move(held, "load_balancers", balancer.was, name)
     return held
 
 
 def _check_was(
-    section: str, name: str, was: str, entries: Container[str], holdings: Holdings, unclaimed: Container[Key]
+    section: str, name: str, was: str, entries: Container[str], assigned: AssignedAddresses, unclaimed: Container[Key]
 ) -> None:
     """Fail if an entry cannot get the addresses of its earlier name.
 
-    :param unclaimed: the holdings after the entries before this one were renamed.
+    :param unclaimed: the assigned after the entries before this one were renamed.
     """
     option = f"{section}.{name}.was"
     if was in entries:
         remedy = "to reuse this name, first rename it, and then remove was"
         raise InvalidValue(f"{was} is still in {section}", option=option, remedy=remedy)
-    if (section, was) in holdings.held and ((section, name) in holdings.held or (section, was) not in unclaimed):
+    if (section, was) in assigned.held and ((section, name) in assigned.held or (section, was) not in unclaimed):
         remedy = "remove it in an earlier run, or remove was"
         raise InvalidValue(f"{name} or another entry already has addresses", option=option, remedy=remedy)
 
 
-def _move(held: dict[Key, Held], section: str, old_name: str, name: str) -> None:
+def _move(held: dict[Key, Assignment], section: str, old_name: str, name: str) -> None:
     if (section, old_name) in held:
         held[section, name] = held.pop((section, old_name))
 
@@ -246,7 +246,7 @@ def _need_of_balancer(balancer: Balancer, link: Link) -> Need:
     )
 
 
-def _macs(network: DesiredNetwork, held: Mapping[Key, Held]) -> dict[str, str]:
+def _macs(network: DesiredNetwork, held: Mapping[Key, Assignment]) -> dict[str, str]:
     """Return the MAC address of each workload: the pinned one, the one that it has, or an unused hash of its name."""
     macs: dict[str, str] = {}
     holders: dict[str, str] = {}

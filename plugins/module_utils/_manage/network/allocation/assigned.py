@@ -9,41 +9,41 @@ from ...._base.addresses import parse_numbers
 from ...._ovn.network.row_marks import balancer_marks, subnet_marks, uplink_marks, workload_marks
 from ...._ovn.network.rows import PORTS, ROUTERS, SWITCHES, NetworkRow
 from ...._ovn.network.stored import StoredNetwork
-from .allocate import UPLINK, Held, Holdings
+from .allocate import UPLINK, AssignedAddresses, Assignment
 
 
-def holdings_of(stored: StoredNetwork) -> Holdings:
-    """Return the choices in the marks. Unlike the other columns, these survive manual changes."""
-    holdings = Holdings()
+def assigned_addresses(stored: StoredNetwork) -> AssignedAddresses:
+    """Return the addresses in the marks. Unlike the other columns, these survive manual changes."""
+    assigned = AssignedAddresses()
     for port in stored.rows.own(PORTS):
-        _add_port(holdings, port)
+        _add_port(assigned, port)
     for switch in stored.rows.own(SWITCHES):
         subnet = subnet_marks(switch.ids)
         if subnet and subnet.health_check_sources:
-            holdings.held["subnets", subnet.name] = _held(subnet.name, subnet.health_check_sources)
+            assigned.held["subnets", subnet.name] = _held(subnet.name, subnet.health_check_sources)
     for router in stored.rows.own(ROUTERS):
         if uplink := uplink_marks(router.ids):
-            holdings.held[UPLINK] = _held("uplink", uplink.addresses)
-            holdings.switch = uplink.switch
-            holdings.chassis = uplink.chassis
+            assigned.held[UPLINK] = _held("uplink", uplink.addresses)
+            assigned.switch = uplink.switch
+            assigned.chassis = uplink.chassis
     for row in stored.rows.own("Load_Balancer"):
         balancer = balancer_marks(row.ids)
         if balancer and balancer.addresses:
-            holdings.held["load_balancers", balancer.name] = _held(balancer.subnet or "uplink", balancer.addresses)
-    return holdings
+            assigned.held["load_balancers", balancer.name] = _held(balancer.subnet or "uplink", balancer.addresses)
+    return assigned
 
 
-def _add_port(holdings: Holdings, port: NetworkRow) -> None:
+def _add_port(assigned: AssignedAddresses, port: NetworkRow) -> None:
     workload = workload_marks(port.ids)
     if workload and workload.addresses:
-        holdings.ports[port.name] = workload.name
-        holdings.held["workloads", workload.name] = _held(workload.subnet, workload.addresses)
+        assigned.ports[port.name] = workload.name
+        assigned.held["workloads", workload.name] = _held(workload.subnet, workload.addresses)
         if workload.floating_ips:
-            holdings.held["floating_ips", workload.name] = _held("uplink", workload.floating_ips)
+            assigned.held["floating_ips", workload.name] = _held("uplink", workload.floating_ips)
     elif not workload and not port.values["type"]:  # a port that `topology` has created keeps its addresses too
-        holdings.ports[port.name] = port.name
-        holdings.held["workloads", port.name] = _held("", port.values["addresses"][:1])
+        assigned.ports[port.name] = port.name
+        assigned.held["workloads", port.name] = _held("", port.values["addresses"][:1])
 
 
-def _held(where: str, addresses: list[str]) -> Held:
-    return Held(where, *parse_numbers(" ".join(addresses)))
+def _held(where: str, addresses: list[str]) -> Assignment:
+    return Assignment(where, *parse_numbers(" ".join(addresses)))

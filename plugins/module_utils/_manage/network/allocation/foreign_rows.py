@@ -45,7 +45,7 @@ _IN_ROUTER = {
 }
 
 
-class Physical(NamedTuple):
+class PhysicalSwitch(NamedTuple):
     """The switch of a physical network.
 
     :param localnet: the name of its localnet port if networks share the switch; `None` if it is a provider's.
@@ -64,7 +64,7 @@ class _Exit(NamedTuple):
     localnet: Row
 
 
-class Others:
+class ForeignRows:
     """The rows of others around a network.
 
     With `guards`, a transaction fails if one of the addresses that were read has changed, or if one was added.
@@ -74,10 +74,10 @@ class Others:
         self._client = client
         self._network = network
         self._stored = stored
-        self._physical: Optional[Physical] = None
+        self._physical: Optional[PhysicalSwitch] = None
         self.guards: list[Operation] = []
 
-    def physical(self, segment: Segment) -> Physical:
+    def physical(self, segment: Segment) -> PhysicalSwitch:
         """Return the switch for an uplink: its present one, one that leads to its physical network, or a new one."""
         name = _switch_name(segment)
         candidates = []
@@ -94,12 +94,12 @@ class Others:
         self._physical = _physical_of(min(candidates, key=preference)) if candidates else self._named(name, segment)
         return self._physical
 
-    def _named(self, name: str, segment: Segment) -> Physical:
+    def _named(self, name: str, segment: Segment) -> PhysicalSwitch:
         """Return the switch with the usual name for a physical network, which may have to be created."""
         by_name = Select(SWITCHES, (("name", "==", name),), ("name", "ports", "external_ids"))
         (switches,) = native_rows(self._client, by_name)
         if not switches:
-            return Physical(name, f"{name}-localnet", segment)
+            return PhysicalSwitch(name, f"{name}-localnet", segment)
         switch = switches[0]
         (localnets,) = native_rows(self._client, Select(PORTS, (("type", "==", "localnet"),), _LOCALNET))
         localnet = next((port for port in localnets if port["_uuid"] in switch["ports"]), None)
@@ -110,7 +110,7 @@ class Others:
             remedy = "apply it with another owner, or remove it"
         elif has_shared_mark(switch["external_ids"]):  # its localnet port is repaired
             port = localnet["name"] if localnet else f"{name}-localnet"
-            return Physical(name, port if _is_shared(switch) else None, segment)
+            return PhysicalSwitch(name, port if _is_shared(switch) else None, segment)
         elif localnet and segment.vlan in (None, _vlan(localnet)):
             return _physical_of(_Exit(switch, localnet))
         else:
@@ -267,10 +267,10 @@ def _is_shared(switch: Row) -> bool:
     return has_shared_mark(switch["external_ids"]) and OWNER_KEY not in switch["external_ids"]
 
 
-def _physical_of(existing: _Exit) -> Physical:
+def _physical_of(existing: _Exit) -> PhysicalSwitch:
     switch, localnet = existing
     segment = Segment(localnet["options"].get("network_name", ""), _vlan(localnet))
-    return Physical(switch["name"], localnet["name"] if _is_shared(switch) else None, segment)
+    return PhysicalSwitch(switch["name"], localnet["name"] if _is_shared(switch) else None, segment)
 
 
 def _vlan(localnet: Row) -> Optional[int]:

@@ -15,7 +15,7 @@ from ...._ovn.network.stored import StoredNetwork
 from ..definition.model import DesiredNetwork
 from ..definition.parse import read_network
 from ..definition.values import hosts
-from .allocate import Holdings
+from .allocate import AssignedAddresses
 
 
 def earlier_names(network: DesiredNetwork, stored: StoredNetwork) -> dict[str, str]:
@@ -54,11 +54,11 @@ def _chosen_gateways(stored: StoredNetwork, name: str) -> list[str]:
     return [*chosen, *marked.kept_gateways] if marked else chosen
 
 
-def keep_health_check_sources(network: DesiredNetwork, stored: StoredNetwork, holdings: Holdings) -> None:
+def keep_health_check_sources(network: DesiredNetwork, stored: StoredNetwork, assigned: AssignedAddresses) -> None:
     """Move the source address of each renamed subnet to its new name."""
     for name, old in earlier_names(network, stored).items():
-        if ("subnets", old) in holdings.held:
-            holdings.held["subnets", name] = holdings.held.pop(("subnets", old))
+        if ("subnets", old) in assigned.held:
+            assigned.held["subnets", name] = assigned.held.pop(("subnets", old))
 
 
 def renamed_switches(network: DesiredNetwork, stored: StoredNetwork) -> dict[str, str]:

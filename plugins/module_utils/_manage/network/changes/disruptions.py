@@ -28,7 +28,7 @@ _INSIDE = (EndKind.GROUP, EndKind.WORKLOAD, EndKind.SUBNET)
 _ISOLATED = "an isolated subnet"
 
 
-class Reliance(NamedTuple):
+class GuestState(NamedTuple):
     """The facts that a guest, its hypervisor or its clients have learned, and do not ask for again at once.
 
     :param chassis: those that may bind its port; empty for all.
@@ -64,8 +64,8 @@ class Reliance(NamedTuple):
     services: Mapping[str, frozenset[int]]
 
 
-class Reliances:
-    """Reads the reliance of each workload of one network."""
+class GuestStates:
+    """Reads the state of each workload of one network."""
 
     def __init__(self, network: StoredNetwork) -> None:
         self._network = network
@@ -89,8 +89,8 @@ class Reliances:
             if subnet.at_router:
                 self._routed_cidrs += subnet.cidr
 
-    def of(self, workload: WorkloadRecord) -> Reliance:
-        """Return the reliance of a workload in one of the network's subnets."""
+    def of(self, workload: WorkloadRecord) -> GuestState:
+        """Return the state of a workload in one of the network's subnets."""
         subnet = self._network.subnets[workload.subnet]
         sources = tuple(self._sources(workload, subnet))
         is_public = sources or not self._public_backends.isdisjoint(workload.address)
@@ -99,7 +99,7 @@ class Reliances:
         for address in workload.address:
             services.update(self._services[address])
 
-        return Reliance(
+        return GuestState(
             port=workload.port,
             chassis=tuple(workload.chassis.replace(",", " ").split()),
             mac=workload.mac,
@@ -150,10 +150,10 @@ def _segment(subnet: SubnetRecord) -> str:
     return _ISOLATED if subnet.isolated else "the router"
 
 
-class Break(NamedTuple):
-    """A reliance that no longer holds.
+class Disruption(NamedTuple):
+    """A change that a running guest or its clients notice.
 
-    :param code: the field of `Reliance`, or `removed`.
+    :param code: the field of `GuestState`, or `removed`.
     :param effect: what happens, and until when.
     :param remedy: how to avoid it, if that is not simply to revert the edit.
     """
@@ -163,7 +163,9 @@ class Break(NamedTuple):
     remedy: str = ""
 
 
-def breaks(old: Reliance, new: Reliance, host: Collection[str], served: Mapping[str, frozenset[int]]) -> list[Break]:
+def disruptions(
+    old: GuestState, new: GuestState, host: Collection[str], served: Mapping[str, frozenset[int]]
+) -> list[Disruption]:
     """Return the reasons why a guest goes offline, or else those why it loses some connections.
 
     :param host: the name and the hostname of the guest's chassis, if they are known.
@@ -173,87 +175,91 @@ def breaks(old: Reliance, new: Reliance, host: Collection[str], served: Mapping[
     return offline or [*_stale_lease(old, new), *_outside(old, new), *_lost_services(old, new, served)]
 
 
-def _offline(old: Reliance, new: Reliance, host: Collection[str]) -> Iterator[Break]:
+def _offline(old: GuestState, new: GuestState, host: Collection[str]) -> Iterator[Disruption]:
     if old.port != new.port:
         effect = f"its port becomes {new.port}, so it is offline until you attach it again"
-        yield Break("port", effect, f"add `port: {old.port}`")
+        yield Disruption("port", effect, f"add `port: {old.port}`")
     if host and new.chassis not in ((), old.chassis) and set(host).isdisjoint(new.chassis):
-        yield Break("chassis", f"only {', '.join(new.chassis)} may run it, so it is offline until you move it there")
+        yield Disruption(
+            "chassis", f"only {', '.join(new.chassis)} may run it, so it is offline until you move it there"
+        )
     if old.mac != new.mac:
         effect = f"its MAC address becomes {new.mac}, so it is offline until its interface has that address"
-        yield Break("mac", effect, f'set `mac: "{old.mac}"`')
+        yield Disruption("mac", effect, f'set `mac: "{old.mac}"`')
     if lost := _lost(old.addresses, new.addresses):
         effect = f"it loses the address {lost}, and is cut off until you restart it or its DHCP client"
-        yield Break("addresses", effect, "keep its subnet and address")
+        yield Disruption("addresses", effect, "keep its subnet and address")
     if old.segment not in (new.segment, _ISOLATED):
-        yield Break(
+        yield Disruption(
             "segment", f"it moves from {old.segment} to {new.segment}, and loses its connections beyond the subnet"
         )
 
 
-def _stale_lease(old: Reliance, new: Reliance) -> Iterator[Break]:
+def _stale_lease(old: GuestState, new: GuestState) -> Iterator[Disruption]:
     until = "until it gets a new DHCP lease" if new.has_dhcp else "until you reconfigure it"
     yield from _stale_routes(old, new, until)
     yield from _changed_dhcp(old, new, until)
     yield from _stale_dns(old, new, until)
 
 
-def _stale_routes(old: Reliance, new: Reliance, until: str) -> Iterator[Break]:
+def _stale_routes(old: GuestState, new: GuestState, until: str) -> Iterator[Disruption]:
     if new.gateways is not None and (lost := _lost(old.gateways or (), new.gateways)):
         effect = f"its gateway {lost} disappears, so it reaches only its subnet {until}"
-        yield Break("gateways", effect, f"set the subnet's `gateway` to {lost}")
+        yield Disruption("gateways", effect, f"set the subnet's `gateway` to {lost}")
     if old.cidrs != new.cidrs:
         released = AddressRanges.of_texts(old.cidrs) - AddressRanges.of_texts(new.cidrs)
         if hidden := released & AddressRanges.of_texts(new.routed_cidrs):
-            yield Break("cidrs", f"it looks for {few(hidden.cidrs())} in its own subnet {until}")
+            yield Disruption("cidrs", f"it looks for {few(hidden.cidrs())} in its own subnet {until}")
 
 
-def _changed_dhcp(old: Reliance, new: Reliance, until: str) -> Iterator[Break]:
+def _changed_dhcp(old: GuestState, new: GuestState, until: str) -> Iterator[Disruption]:
     if old.has_dhcp and not new.has_dhcp:
         effect = "DHCP is turned off, so it loses its address when its lease expires"
-        yield Break("has_dhcp", effect, "configure the address in the guest first")
+        yield Disruption("has_dhcp", effect, "configure the address in the guest first")
     elif old.has_dhcp and (lost := _lost(old.dhcp_servers, new.dhcp_servers)):
-        yield Break(
+        yield Disruption(
             "dhcp_servers", f"it can no longer renew its lease at {lost}, so another server must have its address"
         )
     if old.has_dhcp and old.has_default_route and not new.has_default_route:
-        yield Break("has_default_route", "its next DHCP lease has no default route", "configure one in the guest first")
+        yield Disruption(
+            "has_default_route", "its next DHCP lease has no default route", "configure one in the guest first"
+        )
     if old.mtu and new.mtu and new.mtu < old.mtu:
         effect = f"its MTU drops to {new.mtu}, so its larger packets can be lost {until}"
-        yield Break("mtu", effect, f"set the subnet's `mtu` to {old.mtu}")
+        yield Disruption("mtu", effect, f"set the subnet's `mtu` to {old.mtu}")
 
 
-def _stale_dns(old: Reliance, new: Reliance, until: str) -> Iterator[Break]:
+def _stale_dns(old: GuestState, new: GuestState, until: str) -> Iterator[Disruption]:
     if old.dns and new.resolvers is not None and set(old.dns).isdisjoint(new.resolvers):
         effect = f"it may no longer query {', '.join(old.dns)}, so it resolves no names {until}"
-        yield Break("dns", effect, "list both the old and the new server for one lease time")
+        yield Disruption("dns", effect, "list both the old and the new server for one lease time")
     if old.domain and new.domain and old.domain != new.domain:
-        yield Break("domain", f"its name in {old.domain} no longer resolves, so its clients must use {new.domain}")
+        yield Disruption("domain", f"its name in {old.domain} no longer resolves, so its clients must use {new.domain}")
 
 
-def _outside(old: Reliance, new: Reliance) -> Iterator[Break]:
+def _outside(old: GuestState, new: GuestState) -> Iterator[Disruption]:
     in_use = {version_of_text(address): address for address in reversed(old.sources)}
     if lost := _lost(tuple(sorted(in_use.values())), new.sources):
-        yield Break("sources", f"it loses the public address {lost}, and all connections that use it")
+        yield Disruption("sources", f"it loses the public address {lost}, and all connections that use it")
     elif old.uplink and old.uplink != new.uplink:
-        yield Break(
+        yield Disruption(
             "uplink", f"its uplink moves from {old.uplink} to {new.uplink}, which ends its external connections"
         )
     elif old.gateway_chassis and old.gateway_chassis != new.gateway_chassis:
         effect = f"its gateway chassis is no longer {old.gateway_chassis}, which can end its open external connections"
-        yield Break("gateway_chassis", effect, f"list {old.gateway_chassis} first in `uplink.chassis`")
+        yield Disruption("gateway_chassis", effect, f"list {old.gateway_chassis} first in `uplink.chassis`")
 
     if old.further_addresses and new.further_addresses is not None:
         gone = AddressRanges.of_texts(old.further_addresses) - AddressRanges.of_texts(new.further_addresses)
         if gone:
-            yield Break("further_addresses", f"it may no longer use {few(gone.texts())}")
+            yield Disruption("further_addresses", f"it may no longer use {few(gone.texts())}")
 
 
-def _lost_services(old: Reliance, new: Reliance, served: Mapping[str, frozenset[int]]) -> Iterator[Break]:
+def _lost_services(old: GuestState, new: GuestState, served: Mapping[str, frozenset[int]]) -> Iterator[Disruption]:
     if lost := [endpoint for endpoint, ports in old.services.items() if served.get(endpoint) != ports]:
-        yield Break("services", f"its clients no longer reach the same service at {few(lost)}")
+        yield Disruption("services", f"its clients no longer reach the same service at {few(lost)}")
     elif moved := old.forwards - new.forwards:
-        yield Break("forwards", f"its forward {', '.join(forward_texts(moved))} leads to another workload")
+        yield Disruption("forwards", f"its forward {', '.join(forward_texts(moved))} leads to another workload")
 
 
 def _lost(old: Texts, new: Texts) -> str:

@@ -18,12 +18,14 @@ from ...topology.history.interruption import Interruption
 from ...topology.planner.plan import TreePlan
 from ..definition.phrases import natural_order
 from .compare import compare_records
-from .disruptions import Break, Reliances, breaks
+from .disruptions import Disruption, GuestStates, disruptions
 from .rows import read_before_and_after
 
 _BOUND = Select("Port_Binding", (("chassis", "!=", ["set", []]),), ("logical_port", "chassis"))
 _CHASSIS = Select("Chassis", (), ("_uuid", "name", "hostname"))
-_REMOVED = Break("removed", "it is removed from the network", "stop it first, or use `was` and `port` for a rename")
+_REMOVED = Disruption(
+    "removed", "it is removed from the network", "stop it first, or use `was` and `port` for a rename"
+)
 
 
 def find_interruptions(client: Client, southbound: Callable[[], Client], plan: TreePlan) -> list[Interruption]:
@@ -38,22 +40,22 @@ def find_interruptions(client: Client, southbound: Callable[[], Client], plan: T
     new_names = {change.old_name: change.name for change in changes if change.topic is Topic.WORKLOAD}
     running = [old for old in before.workloads.values() if old.port in hosts and old.subnet in before.subnets]
 
-    old_reliances = Reliances(before)
-    new_reliances = Reliances(after)
+    old_states = GuestStates(before)
+    new_states = GuestStates(after)
     remaining = {}
     served: dict[str, frozenset[int]] = {}
     for old in running:
         new = after.workloads.get(new_names.get(old.name, old.name))
         if new and new.subnet in after.subnets:
-            remaining[old.name] = new_reliances.of(new)
+            remaining[old.name] = new_states.of(new)
             served.update(remaining[old.name].services)
 
     interruptions = []
     for old in sorted(running, key=lambda workload: natural_order(workload.name)):
         host = hosts[old.port]
-        reliance = remaining.get(old.name)
-        port = reliance.port if reliance else ""
-        for code, effect, remedy in breaks(old_reliances.of(old), reliance, host, served) if reliance else [_REMOVED]:
+        state = remaining.get(old.name)
+        port = state.port if state else ""
+        for code, effect, remedy in disruptions(old_states.of(old), state, host, served) if state else [_REMOVED]:
             message = f"{effect}. To avoid this, {remedy}." if remedy else f"{effect}."
             interruptions.append(Interruption(network, old.name, "".join(host[:1]), port, code, printable(message)))
     return interruptions

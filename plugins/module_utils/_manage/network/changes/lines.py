@@ -63,7 +63,7 @@ def record_lines(changes: Sequence[RecordChange], before: NetworkRecords, after:
 
 
 def _joined(lines: list[_Line]) -> Iterator[str]:
-    """Return the texts of some lines, and only one for many that are alike."""
+    """Return the strings of some lines, and only one for many that are alike."""
     alike: dict[tuple[str, Optional[str]], list[str]] = {}
     for line in lines:
         alike.setdefault((line.sign, line.shared), []).append(line.name)

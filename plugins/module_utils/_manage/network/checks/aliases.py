@@ -17,17 +17,17 @@ from ...._ovn.network.rule_marks import any_rule_of, record_of
 from ...._ovn.network.rule_records import RuleRecord
 from ...._ovn.network.stored import StoredNetwork
 from ...security_groups.security_groups import acl_of
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork, Rule
 from ..generate.rule_addresses import RuleAddresses
 from .narrowed_deny_rules import covers_traffic
 
 
-def alias_warnings(network: DesiredNetwork, choices: Choices, stored: StoredNetwork) -> Iterator[str]:
+def alias_warnings(network: DesiredNetwork, allocation: Allocation, stored: StoredNetwork) -> Iterator[str]:
     """Warn once, when the rule or the alias is new, since many rules are only meant for the inside address."""
-    addresses = RuleAddresses(network, choices)
+    addresses = RuleAddresses(network, allocation)
     for rule in network.all_rules():
-        aliases = _aliases(network, choices, addresses, rule)
+        aliases = _aliases(network, allocation, addresses, rule)
         if aliases and _is_stored(network, stored, rule):
             aliases = {address: name for address, name in aliases.items() if not _has_alias(stored, name, address)}
         if not aliases:
@@ -42,7 +42,7 @@ def alias_warnings(network: DesiredNetwork, choices: Choices, stored: StoredNetw
             )
 
 
-def _aliases(network: DesiredNetwork, choices: Choices, addresses: RuleAddresses, rule: Rule) -> dict[str, str]:
+def _aliases(network: DesiredNetwork, allocation: Allocation, addresses: RuleAddresses, rule: Rule) -> dict[str, str]:
     """Return the aliases of the workloads for which a rule opens something, each with its workload."""
     opening = rule.excepted if rule.is_refusal else rule.remote
     if opening is None:
@@ -56,7 +56,7 @@ def _aliases(network: DesiredNetwork, choices: Choices, addresses: RuleAddresses
             continue
         aliases.update(dict.fromkeys(workload.shared_addresses, workload.name))
         if meets_floating_ips:
-            aliases.update(dict.fromkeys(choices.addresses.get(("floating_ips", workload.name), ()), workload.name))
+            aliases.update(dict.fromkeys(allocation.addresses.get(("floating_ips", workload.name), ()), workload.name))
     return aliases
 
 

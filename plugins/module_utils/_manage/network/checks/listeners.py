@@ -13,7 +13,7 @@ from collections.abc import Iterator, Mapping
 from itertools import product
 
 from ...security_groups.security_groups import traffic_of
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..allocation.peer_sides import PeerLink
 from ..definition.model import Balancer, DesiredNetwork, Rule
 from ..definition.phrases import ports_text
@@ -23,9 +23,9 @@ from ..generate.listeners import EgressRule, Listener, Senders, own_listeners, p
 from ..generate.rule_addresses import RuleAddresses
 
 
-def listener_warnings(network: DesiredNetwork, choices: Choices, links: Mapping[str, PeerLink]) -> list[str]:
+def listener_warnings(network: DesiredNetwork, allocation: Allocation, links: Mapping[str, PeerLink]) -> list[str]:
     """Return the warnings about the network's own listeners, and those of its peers."""
-    listeners = [listener for listener in own_listeners(network, choices) if listener.backends]
+    listeners = [listener for listener in own_listeners(network, allocation) if listener.backends]
     for name, link in links.items():
         if link.other_side:
             listeners += peer_listeners(network.peers[name], link.other_side)
@@ -33,13 +33,13 @@ def listener_warnings(network: DesiredNetwork, choices: Choices, links: Mapping[
         return []
 
     warnings: list[str] = []
-    for senders, listener in product(senders_of(network, RuleAddresses(network, choices)), listeners):
+    for senders, listener in product(senders_of(network, RuleAddresses(network, allocation)), listeners):
         if senders.subnet.name in listener.clients:
             warnings += _stays_closed(network, senders, listener)
             warnings += _stays_denied(network, senders, listener)
             warnings += _stays_open(senders, listener)
     for rule, balancer in product(network.all_rules(), network.balancers):
-        warnings += _is_never_the_source(rule, balancer, choices)
+        warnings += _is_never_the_source(rule, balancer, allocation)
     for balancer in network.balancers:
         warnings += _closed_backends(network, balancer)
     return list(dict.fromkeys(warnings))
@@ -126,10 +126,10 @@ def _stays_open(senders: Senders, listener: Listener) -> Iterator[str]:
             )
 
 
-def _is_never_the_source(rule: Rule, balancer: Balancer, choices: Choices) -> Iterator[str]:
+def _is_never_the_source(rule: Rule, balancer: Balancer, allocation: Allocation) -> Iterator[str]:
     if not rule.is_ingress or rule.remote is None or balancer.link is None:
         return
-    for address in filter(rule.remote.lists, choices.of_balancer(balancer)):
+    for address in filter(rule.remote.lists, allocation.of_balancer(balancer)):
         yield (
             f"{rule.key}.from: {address} matches no client of {balancer.key}, because a load balancer keeps the "
             "client's address; name the clients instead"

@@ -26,7 +26,7 @@ from ...._ovn.values import listed
 from ...security_groups.text import Row
 from ..allocation.subnet_identity import earlier_names
 from ..definition.model import Balancer, Subnet, Workload, segment_of
-from ..generate.compile import Compilation
+from ..generate.compile import CompiledNetwork
 from ..generate.excepted_listeners import closed_listeners
 from .narrowed_deny_rules import RefusalComparison
 from .prune_limit import removed_workloads
@@ -80,11 +80,11 @@ class NetworkComparison:
     :param keeps_chassis: the task leaves the chassis of existing ports as they are.
     """
 
-    def __init__(self, compiled: Compilation, keeps_chassis: bool) -> None:
+    def __init__(self, compiled: CompiledNetwork, keeps_chassis: bool) -> None:
         self.stored = compiled.stored
-        self.holdings = compiled.holdings
+        self.assigned = compiled.assigned
         self.network = compiled.network
-        self.choices = compiled.choices
+        self.allocation = compiled.allocation
         self.site = compiled.site
         self.rows = compiled.rows
         self.keeps_chassis = keeps_chassis
@@ -92,7 +92,7 @@ class NetworkComparison:
 
     def losses(self) -> dict[Loss, list[str]]:
         """Return the names of all that the network loses."""
-        gone = set(removed_workloads(self.network, self.holdings))
+        gone = set(removed_workloads(self.network, self.assigned))
         closed, redirected = self._changed_listeners()
         reach = [*self._changed_reach()]
         opened = [f"{name} (from {old.name.lower()} to {new.name.lower()})" for name, old, new in reach if new > old]
@@ -140,7 +140,7 @@ class NetworkComparison:
                     yield f"{cidr.text} of {name}"
 
     def _left_switch(self) -> Iterator[str]:
-        old = self.holdings.switch
+        old = self.assigned.switch
         physical = self.site.physical
         if old and physical is None:
             yield old
@@ -150,10 +150,10 @@ class NetworkComparison:
     def _released(self, section: str, except_of: Container[str] = ()) -> Iterator[str]:
         """Find the addresses in one section of the result `addresses` that the network gives up."""
         kept = set()
-        for (kind, _name), addresses in self.choices.addresses.items():
+        for (kind, _name), addresses in self.allocation.addresses.items():
             if kind == section:
                 kept.update(addresses)
-        for (kind, name), held in self.holdings.held.items():
+        for (kind, name), held in self.assigned.held.items():
             if kind != section or name in except_of:
                 continue
             for address in map(text_of, held.addresses):
@@ -183,7 +183,7 @@ class NetworkComparison:
         existing = {listener.address for listener in self.stored.listeners}
         known_rules = set(self.stored.rule_of_acl.values())
         matches = [acl.values["match"] for acl in self.stored.rows.own("ACL") if acl.values["action"] in STOPS]
-        for rule, listener, ports, _workloads in closed_listeners(self.network, self.choices):
+        for rule, listener, ports, _workloads in closed_listeners(self.network, self.allocation):
             was_closed = any(listener.term(ports) in match for match in matches)
             if not was_closed and listener.address in existing and record_of(rule.group, rule.written) in known_rules:
                 yield f"{listener.key} for group {rule.group}"
@@ -259,19 +259,19 @@ class NetworkComparison:
                 yield group
 
     def _renamed_ports(self) -> Iterator[str]:
-        for port, name in self.holdings.ports.items():
+        for port, name in self.assigned.ports.items():
             if name in self.network.workloads and self.network.workloads[name].port != port:
                 yield name
 
     @cached_property
     def _existing_workloads(self) -> list[tuple[Workload, WorkloadRecord]]:
         """Each workload that exists already, with its stored record."""
-        port_of = {name: port for port, name in self.holdings.ports.items()}
+        port_of = {name: port for port, name in self.assigned.ports.items()}
         by_port = {old.port: old for old in self.stored.workloads.values()}
         pairs = []
         for name, workload in self.network.workloads.items():
             port = self.stored.rows.named(PORTS, port_of.get(name) or port_of.get(workload.was or "") or workload.port)
-            if port and port.name in self.holdings.ports:
+            if port and port.name in self.assigned.ports:
                 pairs.append((workload, by_port.get(port.name) or self.stored.workload_of(port)))
         return pairs
 
@@ -304,7 +304,7 @@ class NetworkComparison:
         return rules
 
     def _widened_rules(self) -> Iterator[str]:
-        resolve = RefusalComparison(self.network, self.choices).addresses_of
+        resolve = RefusalComparison(self.network, self.allocation).addresses_of
         for group, rules in self._new_rules.items():
             for how in widenings(self.stored.groups[group].rules, rules, resolve):
                 yield f"{group} ({how})"
@@ -314,14 +314,14 @@ class NetworkComparison:
         return {rule for rule in self.stored.rule_of_acl.values() if rule.is_refusal}
 
     def _lost_refusals(self) -> Iterator[str]:
-        comparison = RefusalComparison(self.network, self.choices)
+        comparison = RefusalComparison(self.network, self.allocation)
         for rule in self._old_refusals:
             if not comparison.is_kept(rule, [self._successors.get(rule.group, rule.group)]):
                 yield f"{rule.group} ({rule_text(rule.without_remarks(), {})})"
 
     def _workloads_without_refusals(self) -> Iterator[str]:
         """Find the workloads that leave a group with a refusal, and have no other group with this refusal."""
-        comparison = RefusalComparison(self.network, self.choices)
+        comparison = RefusalComparison(self.network, self.allocation)
         for rule in self._old_refusals:
             if rule.group not in self.network.rules:
                 continue
@@ -359,7 +359,7 @@ class NetworkComparison:
 
         Without an uplink before and after, only isolation counts.
         """
-        keeps_uplink = self.holdings.switch is not None and self.network.uplink is not None
+        keeps_uplink = self.assigned.switch is not None and self.network.uplink is not None
         for name, subnet in self.network.subnets.items():
             stored = self.stored.subnets.get(self._earlier_names.get(name, ""))
             if stored is None or stored.physical or subnet.segment:

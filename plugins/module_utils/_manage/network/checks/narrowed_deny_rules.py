@@ -11,7 +11,7 @@ from ...._base.address_ranges import AddressRanges
 from ...._ovn.network.rule_marks import record_of
 from ...._ovn.network.rule_records import EndKind, RuleEnd, RuleRecord
 from ...._ovn.values import InvalidPolicy
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork, Remote
 from ..definition.values import expand
 from ..generate.rule_addresses import RuleAddresses
@@ -20,9 +20,9 @@ from ..generate.rule_addresses import RuleAddresses
 class RefusalComparison:
     """Compares earlier refusals with those of a network's options, by the addresses that both name in this network."""
 
-    def __init__(self, network: DesiredNetwork, choices: Choices) -> None:
+    def __init__(self, network: DesiredNetwork, allocation: Allocation) -> None:
         self._network = network
-        self._addresses = RuleAddresses(network, choices)
+        self._addresses = RuleAddresses(network, allocation)
         self._new_names = {workload.was: name for name, workload in network.workloads.items() if workload.was}
 
     def is_kept(self, old: RuleRecord, groups: Iterable[str]) -> bool:

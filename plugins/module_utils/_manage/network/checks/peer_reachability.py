@@ -18,13 +18,12 @@ from ...._base.errors import few
 from ...._ovn.network.rule_marks import record_of
 from ...._ovn.network.rule_records import EndKind, RuleRecord
 from ...._ovn.network.rule_text import rule_title
-from ..allocation.allocate import Choices
-from ..allocation.peer_links import new_public_addresses
+from ..allocation.allocate import Allocation
 from ..allocation.peer_sides import PeerSide
 from ..definition.model import DesiredNetwork, Peer
-from ..generate.compile import Compilation
+from ..generate.compile import CompiledNetwork
 from ..generate.destinations import inside_subnets
-from ..generate.peer_snat import public_addresses
+from ..generate.peer_snat import new_public_addresses, public_addresses
 
 
 class _End(NamedTuple):
@@ -53,14 +52,14 @@ class _End(NamedTuple):
 class PeerReach:
     """Checks both directions of each link, since either network can be the one that completes it."""
 
-    def __init__(self, compiled: Compilation) -> None:
+    def __init__(self, compiled: CompiledNetwork) -> None:
         network = compiled.network
-        public = new_public_addresses(network, compiled.choices, compiled.rows)
+        public = new_public_addresses(network, compiled.allocation, compiled.rows)
         self._pairs: list[tuple[str, _End, _End]] = []
         for name, link in compiled.site.links.items():
             if link.other_side:
                 peer = network.peers[name]
-                own = _own_end(network, compiled.choices, peer, public)
+                own = _own_end(network, compiled.allocation, peer, public)
                 other = _other_end(link.other_side)
                 self._pairs += [(peer.key, own, other), (peer.key, other, own)]
 
@@ -128,7 +127,7 @@ def _rules_for_the_internet(end: _End, is_ingress: bool, on_link: AddressRanges,
             )
 
 
-def _own_end(network: DesiredNetwork, choices: Choices, peer: Peer, public: set[str]) -> _End:
+def _own_end(network: DesiredNetwork, allocation: Allocation, peer: Peer, public: set[str]) -> _End:
     end = _End(
         name=network.name,
         into_link=AddressRanges.of_cidrs(peer.cidrs) - inside_subnets(network),
@@ -145,7 +144,7 @@ def _own_end(network: DesiredNetwork, choices: Choices, peer: Peer, public: set[
         for version, cidr in subnet.cidrs.items():
             _add_cidr(end, cidr.text, name, bool(subnet.segment), subnet.outside[version])
     for balancer in network.balancers:
-        end.balancers.update(dict.fromkeys(choices.of_balancer(balancer), balancer.name))
+        end.balancers.update(dict.fromkeys(allocation.of_balancer(balancer), balancer.name))
     uplink = network.uplink.cidrs.values() if network.uplink else ()
     return end._replace(into_link=end.into_link - AddressRanges.of_cidrs(uplink))
 

@@ -9,22 +9,22 @@ from typing import Optional
 
 from ...._base.errors import InvalidValue, few
 from ...._ovn.network.stored import StoredNetwork
-from ..allocation.allocate import Holdings
+from ..allocation.allocate import AssignedAddresses
 from ..definition.model import DesiredNetwork
 
 FEW_WORKLOADS = 10  # up to this number, a run may remove most workloads without `prune_limit`
 ALL_ROWS = "100%"
 
 
-def removed_workloads(network: DesiredNetwork, holdings: Holdings) -> list[str]:
+def removed_workloads(network: DesiredNetwork, assigned: AssignedAddresses) -> list[str]:
     """Return the workloads that go. A renamed one stays, by `was` or by its port."""
     staying = {*network.workloads, *(workload.was for workload in network.workloads.values())}
     ports = {workload.port for workload in network.workloads.values()}
-    return sorted(name for port, name in holdings.ports.items() if name not in staying and port not in ports)
+    return sorted(name for port, name in assigned.ports.items() if name not in staying and port not in ports)
 
 
 def prune_limit(
-    network: DesiredNetwork, stored: StoredNetwork, holdings: Holdings, given: Optional[str], is_absent: bool
+    network: DesiredNetwork, stored: StoredNetwork, assigned: AssignedAddresses, given: Optional[str], is_absent: bool
 ) -> Optional[str]:
     """Return the limit for a task; `None` leaves it to `topology`, which refuses to remove most rows.
 
@@ -49,6 +49,6 @@ def prune_limit(
     if is_absent:
         return ALL_ROWS
     # A small change of the options can replace most rows, so only the workloads decide.
-    removed = len(removed_workloads(network, holdings))
-    staying = len(holdings.ports) - removed
+    removed = len(removed_workloads(network, assigned))
+    staying = len(assigned.ports) - removed
     return None if removed > max(FEW_WORKLOADS, staying) else ALL_ROWS

@@ -14,23 +14,23 @@ from ...._base.addresses import text_of
 from ...._base.errors import few
 from ...._ovn.network.records import UnmatchedRecord
 from ...security_groups.security_groups import traffic_of
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork
 from ..generate.deny_acls import RefusingRule, refusals_of
 from ..generate.listeners import EgressRule, senders_of
 from ..generate.rule_addresses import RuleAddresses
 
 
-def rule_warnings(network: DesiredNetwork, choices: Choices) -> Iterator[str]:
+def rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[str]:
     """Warn about refusals that close too much or too little, and about `unmatched` without an effect."""
-    refusals = refusals_of(network, choices)
+    refusals = refusals_of(network, allocation)
     for refusal in refusals:
         yield from _refused_dns_servers(network, refusal)
         yield from _forgotten_version(network, refusal)
-        yield from _excepted_floating_ips(network, choices, refusal)
+        yield from _excepted_floating_ips(network, allocation, refusal)
     if refusals:
         yield from _only_refusals(network)
-    yield from _unreachable_dns_servers(network, choices)
+    yield from _unreachable_dns_servers(network, allocation)
 
     is_filtered = any(workload.groups for workload in network.workloads.values())
     if network.workloads and not is_filtered and network.unmatched != UnmatchedRecord():
@@ -52,12 +52,12 @@ def _refused_dns_servers(network: DesiredNetwork, refusal: RefusingRule) -> Iter
         )
 
 
-def _unreachable_dns_servers(network: DesiredNetwork, choices: Choices) -> Iterator[str]:
+def _unreachable_dns_servers(network: DesiredNetwork, allocation: Allocation) -> Iterator[str]:
     """Warn if workloads may connect to any host on the internet, but not to their DNS server."""
     if network.uplink is None:
         return
 
-    for senders in senders_of(network, RuleAddresses(network, choices)):
+    for senders in senders_of(network, RuleAddresses(network, allocation)):
         browsing = [egress.rule for egress in senders.allow_rules if _allows_any_website(egress)]
         if not browsing or any(egress.rule.has_address_set or egress.rule.peer_groups for egress in senders.rules):
             continue
@@ -99,14 +99,14 @@ def _forgotten_version(network: DesiredNetwork, refusal: RefusingRule) -> Iterat
                 return
 
 
-def _excepted_floating_ips(network: DesiredNetwork, choices: Choices, refusal: RefusingRule) -> Iterator[str]:
+def _excepted_floating_ips(network: DesiredNetwork, allocation: Allocation, refusal: RefusingRule) -> Iterator[str]:
     """Warn if a deny rule excepts a floating IP, but not the workload behind it."""
     rule = refusal.rule
     if rule.excepted is None:
         return
-    still_denied = RuleAddresses(network, choices).floating_ips_of(refusal.named)
+    still_denied = RuleAddresses(network, allocation).floating_ips_of(refusal.named)
     for name in network.workloads:
-        for address in filter(rule.excepted.lists, choices.addresses.get(("floating_ips", name), ())):
+        for address in filter(rule.excepted.lists, allocation.addresses.get(("floating_ips", name), ())):
             if still_denied.has(address):
                 yield (
                     f"{rule.key}.except: has the floating IP {address}, but the rule still denies its workload; "

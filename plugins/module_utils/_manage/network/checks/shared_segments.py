@@ -16,11 +16,11 @@ from ...._ovn.network.row_marks import SubnetMarks, subnet_marks
 from ...._ovn.network.rows import SWITCHES
 from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.southbound.read import native_rows
-from ..allocation.foreign_rows import Others, Physical
+from ..allocation.foreign_rows import ForeignRows, PhysicalSwitch
 from ..definition.model import DesiredNetwork, segment_of
 
 
-def shared_segments(network: DesiredNetwork, stored: StoredNetwork, others: Others) -> Iterator[str]:
+def shared_segments(network: DesiredNetwork, stored: StoredNetwork, others: ForeignRows) -> Iterator[str]:
     """Warn about a subnet that joins a physical network in which other networks have workloads."""
     for name, subnet in network.subnets.items():
         if subnet.segment and segment_of(stored.subnets.get(name)) != subnet.segment:
@@ -34,7 +34,7 @@ def shared_segments(network: DesiredNetwork, stored: StoredNetwork, others: Othe
 
 
 def routed_twice(
-    client: Client, network: DesiredNetwork, physical: Optional[Physical], stored: StoredNetwork
+    client: Client, network: DesiredNetwork, physical: Optional[PhysicalSwitch], stored: StoredNetwork
 ) -> Iterator[str]:
     """Warn about a subnet that becomes routed, if another network has routed addresses of it at the same switch."""
     if physical is None:

@@ -16,7 +16,7 @@ from ...._ovn.failover import ADD_THIRD_CHASSIS, stop_together
 from ...._ovn.southbound.read import native_rows
 from ...._ovn.tables.known_bugs import NO_ANSWER_WITH_EDNS
 from ...._ovn.tables.releases import northd_version, older, parse_version
-from ..allocation.allocate import UPLINK, Choices
+from ..allocation.allocate import UPLINK, Allocation
 from ..allocation.chassis import ChassisNetworks
 from ..definition.model import DesiredNetwork, Segment, Uplink
 from ..definition.raw_rows import raw_routes
@@ -69,7 +69,7 @@ def _no_failover(gateways: list[str], chassis: Sequence[ChassisNetworks]) -> Ite
 
 
 def host_route_warnings(
-    network: DesiredNetwork, choices: Choices, site: SiteFacts, chassis: Sequence[ChassisNetworks]
+    network: DesiredNetwork, allocation: Allocation, site: SiteFacts, chassis: Sequence[ChassisNetworks]
 ) -> Iterator[str]:
     """Warn about public addresses that a gateway chassis with an uplink through the host does not route."""
     if not network.uplink or not site.physical:
@@ -77,7 +77,7 @@ def host_route_warnings(
     for host in chassis:
         if host.name not in site.gateways or site.physical.segment.network not in inside_host.inside(host.cms_options):
             continue
-        entries = sorted(set(_missing_host_routes(network, network.uplink, choices, host)) - {""})
+        entries = sorted(set(_missing_host_routes(network, network.uplink, allocation, host)) - {""})
         if entries:
             yield (
                 f"uplink: {host.name} drops the packets from and to some of the network's addresses; add "
@@ -87,10 +87,10 @@ def host_route_warnings(
 
 
 def _missing_host_routes(
-    network: DesiredNetwork, uplink: Uplink, choices: Choices, host: ChassisNetworks
+    network: DesiredNetwork, uplink: Uplink, allocation: Allocation, host: ChassisNetworks
 ) -> Iterator[str]:
-    routers = dict(zip(uplink.cidrs, choices.addresses[UPLINK]))
-    for (section, _name), addresses in choices.addresses.items():
+    routers = dict(zip(uplink.cidrs, allocation.addresses[UPLINK]))
+    for (section, _name), addresses in allocation.addresses.items():
         if section in ("floating_ips", "load_balancers"):
             for address in filter(uplink.routed_ranges.has, addresses):
                 router = routers[version_of_text(address)]
@@ -111,12 +111,12 @@ def dns_name_warnings(network: DesiredNetwork) -> Iterator[str]:
             yield f"{balancer.key}: gets no DNS name, because a workload has this name; rename one of them"
 
 
-def large_reply_warnings(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> Iterator[str]:
+def large_reply_warnings(network: DesiredNetwork, allocation: Allocation, site: SiteFacts) -> Iterator[str]:
     """Warn about names with so many addresses that a DNS reply does not fit into one packet."""
     if not network.subnets:
         return
     room = min(mtu_of(subnet, site) - _UDP_HEADERS[max(subnet.cidrs)] for subnet in network.subnets.values())
-    sizes = {name: size for name, size in reply_sizes(network, choices).items() if size > room}
+    sizes = {name: size for name, size in reply_sizes(network, allocation).items() if size > room}
     if sizes:
         yield (
             f"workloads: guests cannot resolve {few(sorted(sizes))}, because the DNS reply has up to "

@@ -28,7 +28,7 @@ from .peers import check_destinations, read_peer
 from .reader import NamedEntry, OptionMistakes, OptionReader, named_entries, readable
 from .rules import RuleNames, read_rules, read_unmatched
 from .subnets import check_overlaps, read_subnet, read_uplink
-from .workloads import Surroundings, one_of_range, read_balancer, read_workload
+from .workloads import ParseContext, one_of_range, read_balancer, read_workload
 
 _SECTIONS = ("subnets", "security_groups", "workloads", "load_balancers", "peers")  # the keys with entries by name
 KEYS = tuple(NetworkKeys.by_name)
@@ -75,7 +75,7 @@ def _network(given: Mapping[str, Any], gateways: Mapping[str, list[int]]) -> Des
     unmatched = top.read(NetworkKeys.unmatched, partial(read_unmatched, mistakes))
 
     port_prefix = top.get(NetworkKeys.port_prefix) or ""
-    surroundings = Surroundings(has_uplink, uplink, subnets, groups, port_prefix, mistakes)
+    surroundings = ParseContext(has_uplink, uplink, subnets, groups, port_prefix, mistakes)
     workloads, balancers = _workloads(sections["workloads"], surroundings)
     for key, entry in sections["load_balancers"].items():
         if balancer := mistakes.attempt(read_balancer, key, entry.options, workloads, surroundings):
@@ -131,7 +131,7 @@ def _links(uplink: Optional[Uplink], subnets: Iterable[Subnet]) -> list[Link]:
 
 
 def _workloads(
-    entries: Mapping[str, NamedEntry], surroundings: Surroundings
+    entries: Mapping[str, NamedEntry], surroundings: ParseContext
 ) -> tuple[dict[str, Optional[Workload]], list[Balancer]]:
     """Return the workloads, with `None` for those that have a mistake, and their forwards."""
     mistakes = surroundings.mistakes

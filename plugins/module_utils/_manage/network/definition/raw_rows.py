@@ -35,7 +35,7 @@ def raw_addresses(raw: Any) -> Iterator[int]:
 
 
 def _addresses_in(value: Any) -> Iterator[int]:
-    """Return the IP addresses in a text, in a list, or in the keys of a map."""
+    """Return the IP addresses in a string, in a list, or in the keys of a map."""
     if isinstance(value, (list, Mapping)):
         for entry in value:
             yield from _addresses_in(entry)

@@ -22,7 +22,7 @@ from .reader import OptionMistakes, OptionReader, readable
 _OF_ONE_WORKLOAD = ("address", "mac", "port", "forward", "was", "routes")  # the keys that a range cannot have
 
 
-class Surroundings(NamedTuple):
+class ParseContext(NamedTuple):
     """What workloads and load balancers refer to. An uplink or subnet with a mistake is `None`."""
 
     has_uplink: bool
@@ -62,7 +62,7 @@ class _Floating(NamedTuple):
     pinned: list[int]
 
 
-def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[Workload, list[Balancer]]:
+def read_workload(name: str, options: Any, surroundings: ParseContext) -> tuple[Workload, list[Balancer]]:
     """Return a workload, and its forwards.
 
     :param name: as it is written. For one with a range, `one_of_range` then makes each workload.
@@ -119,7 +119,7 @@ def read_workload(name: str, options: Any, surroundings: Surroundings) -> tuple[
     return workload, _forwards(workload, forwarded, surroundings, entry.place_of("forward"))
 
 
-def one_of_range(name: str, pattern: Workload, surroundings: Surroundings) -> Workload:
+def one_of_range(name: str, pattern: Workload, surroundings: ParseContext) -> Workload:
     """Return one of the workloads for which a name with a range stands."""
     return pattern._replace(name=name, port=f"{surroundings.port_prefix}{name}")
 
@@ -149,7 +149,7 @@ def _routes(own_subnet: Optional[Subnet], given: Any, place: str) -> list[Subnet
 
 
 def _forwards(
-    workload: Workload, forwarded: Mapping[str, dict[int, int]], surroundings: Surroundings, place: str
+    workload: Workload, forwarded: Mapping[str, dict[int, int]], surroundings: ParseContext, place: str
 ) -> list[Balancer]:
     """Return a load balancer at the router's addresses for each protocol with forwarded ports."""
     forwards = []
@@ -168,7 +168,7 @@ def _forwards(
     return forwards
 
 
-def _single_subnet(surroundings: Surroundings, given: Any, place: str) -> Subnet:
+def _single_subnet(surroundings: ParseContext, given: Any, place: str) -> Subnet:
     expect(
         not isinstance(given, list),
         place,
@@ -201,7 +201,7 @@ def _pinned_in_subnet(subnet: Optional[Subnet], given: Any, place: str) -> list[
     return addresses
 
 
-def _floating(own_subnet: Optional[Subnet], surroundings: Surroundings, given: Any, place: str) -> _Floating:
+def _floating(own_subnet: Optional[Subnet], surroundings: ParseContext, given: Any, place: str) -> _Floating:
     word = str(given).lower()
     if given == [] or BOOLEANS.get(word) is False:
         return _Floating([], [])
@@ -253,7 +253,7 @@ class _Backends(NamedTuple):
 
 
 def read_balancer(
-    name: str, options: Any, workloads: Mapping[str, Optional[Workload]], surroundings: Surroundings
+    name: str, options: Any, workloads: Mapping[str, Optional[Workload]], surroundings: ParseContext
 ) -> Balancer:
     """Return a load balancer.
 
@@ -316,7 +316,7 @@ def read_balancer(
 
 
 def _backends(
-    workloads: Mapping[str, Optional[Workload]], surroundings: Surroundings, given: Any, place: str
+    workloads: Mapping[str, Optional[Workload]], surroundings: ParseContext, given: Any, place: str
 ) -> _Backends:
     entry = OptionReader(given, BackendKeys, place, surroundings.mistakes)
     groups = set(entry.read(BackendKeys.group, surroundings.named_groups) or ())

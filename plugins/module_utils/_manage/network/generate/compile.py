@@ -24,8 +24,8 @@ from ...._ovn.routes import RouterRows
 from ...._ovn.tables.releases import Version
 from ...._ovn.tables.safe_defaults import only_safe
 from ...security_groups.text import Row
-from ..allocation.allocate import UPLINK, Choices, Holdings, mac_of
-from ..allocation.foreign_rows import Physical
+from ..allocation.allocate import UPLINK, Allocation, AssignedAddresses, mac_of
+from ..allocation.foreign_rows import PhysicalSwitch
 from ..allocation.peer_sides import PeerLink
 from ..definition.model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload
 from .dhcp import dhcpv4_options, dhcpv6_options, router_advertisements
@@ -57,7 +57,7 @@ class SiteFacts(NamedTuple):
     :param links: those to its peers.
     """
 
-    physical: Optional[Physical]
+    physical: Optional[PhysicalSwitch]
     gateways: list[str]
     mtu: int
     release: Version
@@ -65,25 +65,25 @@ class SiteFacts(NamedTuple):
     links: Mapping[str, PeerLink]
 
 
-class Compilation(NamedTuple):
-    """A network before a task (`stored`, `holdings`), and after it."""
+class CompiledNetwork(NamedTuple):
+    """A network before a task (`stored`, `assigned`), and after it."""
 
     stored: StoredNetwork
-    holdings: Holdings
+    assigned: AssignedAddresses
     network: DesiredNetwork
-    choices: Choices
+    allocation: Allocation
     site: SiteFacts
     rows: SourcedDocument
 
 
-def compile_network(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> SourcedDocument:
+def compile_network(network: DesiredNetwork, allocation: Allocation, site: SiteFacts) -> SourcedDocument:
     """Return the rows of a network."""
     rows = SourcedDocument()
     router: Row = {
         "name": network.name,
         "options": only_safe(_ROUTER_OPTIONS, site.release),
         "ports": [],
-        "policies": [*policies(network, choices)],
+        "policies": [*policies(network, allocation)],
     }
     if network.uplink or any(subnet.at_router for subnet in network.subnets.values()):
         rows.add("logical_routers", "uplink" if network.uplink else "name", router)
@@ -91,18 +91,18 @@ def compile_network(network: DesiredNetwork, choices: Choices, site: SiteFacts) 
     for workload in network.workloads.values():
         members[workload.subnet.name].append(workload)
     for name, subnet in network.subnets.items():
-        _add_subnet(rows, network, subnet, members[name], choices, site, router)
+        _add_subnet(rows, network, subnet, members[name], allocation, site, router)
     if network.uplink and site.physical:
-        _add_uplink(rows, network, network.uplink, choices, site, site.physical, router)
-    for route in _workload_routes(rows, network, choices):
+        _add_uplink(rows, network, network.uplink, allocation, site, site.physical, router)
+    for route in _workload_routes(rows, network, allocation):
         router.setdefault("static_routes", []).append(route)
-    add_balancers(rows, network, choices, site.release)
+    add_balancers(rows, network, allocation, site.release)
     if network.subnets:
-        dns = rows.add("dns", "workloads", _dns(network, choices, site))
+        dns = rows.add("dns", "workloads", _dns(network, allocation, site))
         if is_within_limits(network, dns["records"]):
-            rows.vouch_for(dns["records"])
-    add_peers(rows, network, choices, site.links, router, only_safe(_DNS_OPTIONS, site.release))
-    add_filters(rows, network, choices, site.release)
+            rows.mark_validated(dns["records"])
+    add_peers(rows, network, allocation, site.links, router, only_safe(_DNS_OPTIONS, site.release))
+    add_filters(rows, network, allocation, site.release)
     add_rate_limits(rows, network)
     rows.merge(network.document)
     if network.uplink:
@@ -110,19 +110,19 @@ def compile_network(network: DesiredNetwork, choices: Choices, site: SiteFacts) 
     return rows
 
 
-def _dns(network: DesiredNetwork, choices: Choices, site: SiteFacts) -> Row:
+def _dns(network: DesiredNetwork, allocation: Allocation, site: SiteFacts) -> Row:
     switches = [network.names.switch(name) for name in network.subnets]
-    row: Row = {"name": network.name, "switches": switches, "records": records(network, choices)}
+    row: Row = {"name": network.name, "switches": switches, "records": records(network, allocation)}
     if options := only_safe(_DNS_OPTIONS, site.release):
         row["options"] = options
     return row
 
 
-def _workload_routes(rows: SourcedDocument, network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
+def _workload_routes(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation) -> Iterator[Row]:
     """Return the static routes of the key `routes`."""
     for name, workload in network.workloads.items():
         for cidr in workload.routes:
-            next_hops = dict(zip(workload.subnet.cidrs, choices.addresses["workloads", name]))
+            next_hops = dict(zip(workload.subnet.cidrs, allocation.addresses["workloads", name]))
             route = {"ip_prefix": cidr.text, "nexthop": next_hops[version_of(cidr.first)]}
             yield rows.of(f"{workload.key}.routes", route)
 
@@ -175,7 +175,7 @@ def _add_subnet(
     network: DesiredNetwork,
     subnet: Subnet,
     workloads: list[Workload],
-    choices: Choices,
+    allocation: Allocation,
     site: SiteFacts,
     router: Row,
 ) -> None:
@@ -202,13 +202,13 @@ def _add_subnet(
     guest_settings = _guest_settings(subnet, mtu)
     ports = [exit_port]
     for workload in workloads:
-        port = _workload_port(workload, choices, guest_settings)
+        port = _workload_port(workload, allocation, guest_settings)
         port.update(dhcp_columns)
         if workload.permitted == [] and not workload.routes and not workload.chassis:  # has no free-form value
-            rows.vouch_for(port)
+            rows.mark_validated(port)
         ports.append(rows.of(f"workloads.{workload.name}", port))
     ids = {marks.SUBNET: subnet.name, marks.CIDR: " ".join(cidr.text for cidr in subnet.cidrs.values())}
-    if check_sources := choices.addresses.get(("subnets", subnet.name)):
+    if check_sources := allocation.addresses.get(("subnets", subnet.name)):
         ids[marks.ADDRESSES] = " ".join(check_sources)
     if subnet.kept_gateways:
         ids[marks.GATEWAYS] = " ".join(map(text_of, subnet.kept_gateways))
@@ -250,13 +250,13 @@ def _guest_settings(subnet: Subnet, mtu: int) -> dict[str, str]:
     return settings
 
 
-def _workload_port(workload: Workload, choices: Choices, guest_settings: Mapping[str, str]) -> Row:
+def _workload_port(workload: Workload, allocation: Allocation, guest_settings: Mapping[str, str]) -> Row:
     name = workload.name
-    mac = choices.macs[name]
-    addresses = choices.addresses["workloads", name]
+    mac = allocation.macs[name]
+    addresses = allocation.addresses["workloads", name]
     interfaces = _interfaces(addresses, workload.subnet)
     ids = {**guest_settings, marks.WORKLOAD: name, marks.ADDRESSES: " ".join([mac, *interfaces])}
-    if floating := choices.addresses.get(("floating_ips", name)):
+    if floating := allocation.addresses.get(("floating_ips", name)):
         ids[marks.FLOATING_IPS] = " ".join(floating)
     if workload.on_demand:
         ids[marks.ON_DEMAND] = "true"
@@ -284,13 +284,13 @@ def _add_uplink(
     rows: SourcedDocument,
     network: DesiredNetwork,
     uplink: Uplink,
-    choices: Choices,
+    allocation: Allocation,
     site: SiteFacts,
-    physical: Physical,
+    physical: PhysicalSwitch,
     router: Row,
 ) -> None:
     """Connect the router to the physical network, with default routes and NAT."""
-    addresses = choices.addresses[UPLINK]
+    addresses = allocation.addresses[UPLINK]
     inside = [subnet for subnet in network.subnets.values() if subnet.at_router]
     port, peer = _connect(rows, network, "uplink", uplink, addresses)
     port["gateway_chassis"] = [
@@ -307,12 +307,12 @@ def _add_uplink(
         marks.CHASSIS: " ".join(site.gateways),
     }
     router["static_routes"] = [_default_route(gateway, port["name"]) for gateway in uplink.gateways.values()]
-    router["nat"] = list(_floating_ips(rows, network, choices))
+    router["nat"] = list(_floating_ips(rows, network, allocation))
     for version, address in zip(uplink.cidrs, addresses):
-        router["nat"] += _snat(rows, network, site, address, _floating_addresses(network, choices, version))
+        router["nat"] += _snat(rows, network, site, address, _floating_addresses(network, allocation, version))
 
 
-def _physical_switch(physical: Physical, peer: Row) -> Row:
+def _physical_switch(physical: PhysicalSwitch, peer: Row) -> Row:
     switch: Row = {"name": physical.switch, "ports": [peer]}
     if physical.localnet:
         localnet = _localnet(physical.localnet, physical.segment)
@@ -329,20 +329,20 @@ def _default_route(gateway: int, port: str) -> Row:
     return route
 
 
-def _floating_ips(rows: SourcedDocument, network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
+def _floating_ips(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation) -> Iterator[Row]:
     """Return the NAT rules of the floating IPs."""
     for name, workload in network.workloads.items():
-        for version, outside in zip(workload.floating, choices.addresses.get(("floating_ips", name), ())):
-            inside = dict(zip(workload.subnet.cidrs, choices.addresses["workloads", name]))
+        for version, outside in zip(workload.floating, allocation.addresses.get(("floating_ips", name), ())):
+            inside = dict(zip(workload.subnet.cidrs, allocation.addresses["workloads", name]))
             rule = {"type": "dnat_and_snat", "external_ip": outside, "logical_ip": inside[version]}
             yield rows.of(f"workloads.{name}.floating_ip", rule)
 
 
-def _floating_addresses(network: DesiredNetwork, choices: Choices, version: int) -> list[str]:
+def _floating_addresses(network: DesiredNetwork, allocation: Allocation, version: int) -> list[str]:
     addresses = []
     for name, workload in network.workloads.items():
         if version in workload.floating:
-            addresses.append(choices.addresses["floating_ips", name][workload.floating.index(version)])
+            addresses.append(allocation.addresses["floating_ips", name][workload.floating.index(version)])
     return addresses
 
 

@@ -20,7 +20,7 @@ from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import text_of
 from ...security_groups.security_groups import service_of, traffic_of
 from ...security_groups.text import ALLOW, DROP, Row, any_of, one_of
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork, Rule
 from .acls import ABOVE_REFUSALS, REFUSAL, acl, after_balancers, logged_as, of_rule, terms_for
 from .destinations import behind_peer, behind_workloads, inside_subnets
@@ -36,13 +36,13 @@ _DNS_PORT = 53
 class RefusingRule:
     """One rule that drops or rejects, with the addresses that it names."""
 
-    def __init__(self, network: DesiredNetwork, choices: Choices, addresses: RuleAddresses, rule: Rule) -> None:
+    def __init__(self, network: DesiredNetwork, allocation: Allocation, addresses: RuleAddresses, rule: Rule) -> None:
         self.rule = rule
         self.named = addresses.named_by(rule)
         self._network = network
-        self._choices = choices
+        self._allocation = allocation
         self._addresses = addresses
-        self._listeners = own_listeners(network, choices)
+        self._listeners = own_listeners(network, allocation)
         self._port_group = network.names.security_group(rule.group)
         self._members = network.members(rule.group)
         self._traffic = traffic_of(rule.options, rule.group)
@@ -123,7 +123,7 @@ class RefusingRule:
         macs = []
         for name, workload in self._network.workloads.items():
             if workload.subnet.name in subnets and self._addresses.is_among(workload, 6, self.named):
-                macs.append(self._choices.macs[name])
+                macs.append(self._allocation.macs[name])
         if not macs or self.named.has("fe80::/10"):
             return []
         frames = [one_of(f"eth.{end}", sorted(macs))]
@@ -166,7 +166,7 @@ class RefusingRule:
         return [f"({self._service} && {target})" if self._service else target]
 
 
-def refusals_of(network: DesiredNetwork, choices: Choices) -> list[RefusingRule]:
+def refusals_of(network: DesiredNetwork, allocation: Allocation) -> list[RefusingRule]:
     """Return the rules of a network that drop or reject."""
-    addresses = RuleAddresses(network, choices)
-    return [RefusingRule(network, choices, addresses, rule) for rule in network.all_rules() if rule.is_refusal]
+    addresses = RuleAddresses(network, allocation)
+    return [RefusingRule(network, allocation, addresses, rule) for rule in network.all_rules() if rule.is_refusal]

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from ...._base.addresses import version_of, version_of_text
 from ...rows.typed import MOST_ELEMENTS
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..definition.model import Balancer, DesiredNetwork, Peer, Workload
 from ..definition.values import looks_like_address
 
@@ -33,13 +33,13 @@ class _Host(NamedTuple):
     addresses: list[str]
 
 
-def records(network: DesiredNetwork, choices: Choices) -> dict[str, str]:
+def records(network: DesiredNetwork, allocation: Allocation) -> dict[str, str]:
     """Return the DNS names, each alone and in its domain, and the reverse records.
 
     A workload has precedence over a load balancer of the same name.
     """
     balancers = [balancer for balancer in network.balancers if not balancer.is_forward]
-    return _records(network, choices, network.workloads.values(), balancers, (4, 6))
+    return _records(network, allocation, network.workloads.values(), balancers, (4, 6))
 
 
 def is_within_limits(network: DesiredNetwork, generated: Mapping[str, str]) -> bool:
@@ -49,7 +49,7 @@ def is_within_limits(network: DesiredNetwork, generated: Mapping[str, str]) -> b
     return 0 < len(generated) <= MOST_ELEMENTS and max(map(len, generated)) <= _LONGEST_NAME
 
 
-def reply_sizes(network: DesiredNetwork, choices: Choices) -> dict[str, int]:
+def reply_sizes(network: DesiredNetwork, allocation: Allocation) -> dict[str, int]:
     """Return the bytes in the largest reply for each name that several workloads or load balancers can share.
 
     OVN repeats the name in each record, and never truncates a reply.
@@ -57,7 +57,7 @@ def reply_sizes(network: DesiredNetwork, choices: Choices) -> dict[str, int]:
     workloads = [workload for workload in network.workloads.values() if workload.names]
     balancers = [balancer for balancer in network.balancers if balancer.names]
     sizes = {}
-    for name, answer in _records(network, choices, workloads, balancers, (4, 6)).items():
+    for name, answer in _records(network, allocation, workloads, balancers, (4, 6)).items():
         encoded_name = len(name) + 2
         versions = list(map(version_of_text, answer.split()))
         answers = max(versions.count(version) * (encoded_name + size) for version, size in _RECORD_BYTES.items())
@@ -66,7 +66,7 @@ def reply_sizes(network: DesiredNetwork, choices: Choices) -> dict[str, int]:
 
 
 def records_for_peer(
-    network: DesiredNetwork, choices: Choices, peer: Peer, balancers: Iterable[Balancer]
+    network: DesiredNetwork, allocation: Allocation, peer: Peer, balancers: Iterable[Balancer]
 ) -> dict[str, str]:
     """Return the records of what a peer can reach. Only names in the network's domains are its to give.
 
@@ -76,13 +76,13 @@ def records_for_peer(
     workloads = [workload for workload in network.workloads.values() if workload.subnet.name in subnets]
     versions = {version_of(cidr.first) for cidr in peer.cidrs}
     endings = (".arpa", *(f".{subnet.domain}" for subnet in peer.subnets))
-    reachable = _records(network, choices, workloads, balancers, versions)
+    reachable = _records(network, allocation, workloads, balancers, versions)
     return {name: answer for name, answer in reachable.items() if name.endswith(endings)}
 
 
 def _records(
     network: DesiredNetwork,
-    choices: Choices,
+    allocation: Allocation,
     workloads: Collection[Workload],
     balancers: Iterable[Balancer],
     versions: Collection[int],
@@ -90,11 +90,11 @@ def _records(
     all_domains = sorted({subnet.domain for subnet in network.subnets.values()})
     hosts = []
     for balancer in balancers:
-        addresses = _of_versions(choices.of_balancer(balancer), versions)
+        addresses = _of_versions(allocation.of_balancer(balancer), versions)
         hosts.append(_Host(balancer.name.lower(), balancer.names, all_domains, addresses))
     pointers: dict[str, str] = {}
     for workload in workloads:
-        addresses = _of_versions(choices.addresses["workloads", workload.name], versions)
+        addresses = _of_versions(allocation.addresses["workloads", workload.name], versions)
         hosts.append(_Host(workload.name.lower(), workload.names, [workload.subnet.domain], addresses))
         for address in addresses:
             pointer = _reverse_name(address)

@@ -36,12 +36,12 @@ class SourcedDocument:
         self.document.setdefault(table, []).append(self.of(key, row))
         return row
 
-    def vouch_for(self, value: Any) -> None:
+    def mark_validated(self, value: Any) -> None:
         """Record that a generated row or value is valid, and spelled as the database stores it."""
         self._canonical[id(value)] = value
 
     def is_canonical(self, value: Any) -> bool:
-        """Whether a row or value was vouched for, and `document` has not changed it since."""
+        """Whether a row or value is marked as validated, and `document` has not changed it since."""
         return id(value) in self._canonical and id(value) not in self._additions
 
     def key_of(self, row: Row) -> str:

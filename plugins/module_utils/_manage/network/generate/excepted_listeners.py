@@ -14,7 +14,7 @@ from itertools import product
 from typing import NamedTuple
 
 from ...security_groups.text import DROP, Row, one_of
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork, Rule, Workload
 from .acls import acl, as_unmatched, of_rule
 from .listeners import EgressRule, Listener, Senders, own_listeners, senders_of
@@ -32,13 +32,13 @@ class ClosedListener(NamedTuple):
     workloads: list[Workload]
 
 
-def closed_listeners(network: DesiredNetwork, choices: Choices) -> list[ClosedListener]:
+def closed_listeners(network: DesiredNetwork, allocation: Allocation) -> list[ClosedListener]:
     """Return what the exceptions close that the rules' own ACLs would let through."""
     if not network.balancers or not any(rule.excepted for rule in network.all_rules()):
         return []
     closed: dict[tuple[str, str], ClosedListener] = {}
-    all_senders = senders_of(network, RuleAddresses(network, choices))
-    for senders, listener in product(all_senders, own_listeners(network, choices)):
+    all_senders = senders_of(network, RuleAddresses(network, allocation))
+    for senders, listener in product(all_senders, own_listeners(network, allocation)):
         for egress in senders.allow_rules:
             if ports := leaking_ports(senders, egress, listener):
                 first = ClosedListener(egress.rule, listener, frozenset(ports), [])

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from ...._base.address_ranges import AddressRanges
 from ...security_groups.security_groups import traffic_of
 from ...security_groups.text import one_of
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..allocation.peer_sides import PeerSide
 from ..definition.model import Balancer, DesiredNetwork, Peer, Rule, Subnet, Workload
 from .acls import among
@@ -45,13 +45,13 @@ class Listener(NamedTuple):
         return f"({among('dst', [self.address])} && {service})"
 
 
-def own_listeners(network: DesiredNetwork, choices: Choices) -> list[Listener]:
+def own_listeners(network: DesiredNetwork, allocation: Allocation) -> list[Listener]:
     """Return the listeners of a network."""
-    addresses = RuleAddresses(network, choices)
+    addresses = RuleAddresses(network, allocation)
     listeners = []
     for balancer in network.balancers:
         backends = addresses.of_workloads(balancer.backends)
-        for version, address in zip(balancer.versions, choices.of_balancer(balancer)):
+        for version, address in zip(balancer.versions, allocation.of_balancer(balancer)):
             listener = Listener(
                 key=balancer.key,
                 protocol=balancer.protocol,

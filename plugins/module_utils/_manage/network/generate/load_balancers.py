@@ -14,7 +14,7 @@ from ...._ovn import marks
 from ...._ovn.tables.releases import Version
 from ...._ovn.tables.safe_defaults import is_safe, only_safe
 from ...security_groups.text import Row
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..definition.model import Balancer, DesiredNetwork, Subnet, Workload
 from .document import SourcedDocument
 
@@ -24,12 +24,12 @@ _CHECK_OPTIONS = {"success_count": "2", "failure_count": "2"}
 _CHECK_SOURCES = IPv6Address("fe80::4843:0:0")  # link-local, and unlike the addresses that follow from a MAC address
 
 
-def add_balancers(rows: SourcedDocument, network: DesiredNetwork, choices: Choices, release: Version) -> None:
+def add_balancers(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation, release: Version) -> None:
     """Add the load balancers: to the router for clients outside, and to the switches for workloads."""
     behind_router = [network.names.switch(name) for name, subnet in network.subnets.items() if subnet.at_router]
     listeners: dict[tuple[str, str], str] = {}
     for balancer in network.balancers:
-        row = _row(network, balancer, choices, release)
+        row = _row(network, balancer, allocation, release)
         for vip in row["vips"]:
             other = listeners.setdefault((vip, balancer.protocol), balancer.key)
             if other != balancer.key:
@@ -43,18 +43,20 @@ def add_balancers(rows: SourcedDocument, network: DesiredNetwork, choices: Choic
         rows.add("load_balancers", balancer.key, row)
 
 
-def _row(network: DesiredNetwork, balancer: Balancer, choices: Choices, release: Version) -> Row:
-    addresses = choices.of_balancer(balancer)
+def _row(network: DesiredNetwork, balancer: Balancer, allocation: Allocation, release: Version) -> Row:
+    addresses = allocation.of_balancer(balancer)
     vips: dict[str, str] = {}
     mappings: dict[str, str] = {}
     health_checks: list[Row] = []
     for version, address in zip(balancer.versions, addresses):
-        backends = [_endpoint(choices.addresses["workloads", backend.name], version) for backend in balancer.backends]
+        backends = [
+            _endpoint(allocation.addresses["workloads", backend.name], version) for backend in balancer.backends
+        ]
         listeners = _listeners(_endpoint([address], version), backends, balancer.ports)
         vips.update(listeners)
         if balancer.health_check and is_safe(f"health checks for IPv{version}", release):
             for workload, backend in zip(balancer.backends, backends):
-                mappings[backend] = f"{workload.port}:{_source(workload, choices, version)}"
+                mappings[backend] = f"{workload.port}:{_source(workload, allocation, version)}"
             health_checks += [{"vip": vip, "options": {**_CHECK_OPTIONS}} for vip in listeners]
     row: Row = {
         "name": network.names.balancer(balancer.name),
@@ -88,15 +90,15 @@ def _marks(balancer: Balancer, addresses: list[str]) -> dict[str, str]:
     return ids
 
 
-def _source(backend: Workload, choices: Choices, version: int) -> str:
+def _source(backend: Workload, allocation: Allocation, version: int) -> str:
     """Return the source address of the health checks of a backend.
 
     OVN sends the neighbor advertisement for an IPv6 source to the multicast group of its last 24 bits. The network card
     of a virtual machine drops it unless the machine's own address ends in the same bits.
     """
     if version == 4:
-        return _endpoint(choices.addresses["subnets", backend.subnet.name], version)
-    address = IPv6Address(_endpoint(choices.addresses["workloads", backend.name], version).strip("[]"))
+        return _endpoint(allocation.addresses["subnets", backend.subnet.name], version)
+    address = IPv6Address(_endpoint(allocation.addresses["workloads", backend.name], version).strip("[]"))
     return f"[{_CHECK_SOURCES + int(address) % 2**24}]"
 
 

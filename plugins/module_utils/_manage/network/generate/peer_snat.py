@@ -18,7 +18,7 @@ from ...._base.addresses import ips_of, version_of_text
 from ...._ovn.network.stored import StoredNetwork, listeners_of
 from ...._ovn.values import listed
 from ...security_groups.text import Row
-from ..allocation.allocate import UPLINK, Choices
+from ..allocation.allocate import UPLINK, Allocation
 from ..allocation.peer_sides import PeerSide
 from ..definition.model import DesiredNetwork
 from .document import SourcedDocument
@@ -84,11 +84,11 @@ def changed_sets_of_peers(
     return rows
 
 
-def new_public_addresses(network: DesiredNetwork, choices: Choices, rows: SourcedDocument) -> set[str]:
+def new_public_addresses(network: DesiredNetwork, allocation: Allocation, rows: SourcedDocument) -> set[str]:
     """Return what `public_addresses` will return after the task. The rows must be valid."""
     if network.uplink is None:
         return set()
-    addresses = list(choices.addresses[UPLINK])
+    addresses = list(allocation.addresses[UPLINK])
     for router in rows.document["logical_routers"]:
         rules = [rule for rule in listed(router.get("nat")) if rule.get("type") == "dnat_and_snat"]
         addresses += [str(rule.get("external_ip")) for rule in rules]

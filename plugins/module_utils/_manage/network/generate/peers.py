@@ -16,7 +16,7 @@ from ...._base.addresses import SubnetRange, link_local, text_of, version_of
 from ...._ovn import marks
 from ...._ovn.network.names import RowNames
 from ...security_groups.text import Row
-from ..allocation.allocate import Choices, mac_of
+from ..allocation.allocate import Allocation, mac_of
 from ..allocation.peer_sides import PeerLink, PeerSide
 from ..definition.model import Balancer, DesiredNetwork, Peer, Subnet
 from .dns import records_for_peer
@@ -26,7 +26,7 @@ from .document import SourcedDocument
 def add_peers(
     rows: SourcedDocument,
     network: DesiredNetwork,
-    choices: Choices,
+    allocation: Allocation,
     links: Mapping[str, PeerLink],
     router: Row,
     dns_options: Mapping[str, str],
@@ -39,7 +39,7 @@ def add_peers(
         routes = [rows.of(peer.key, _route(network, peer, link, cidr)) for cidr in peer.cidrs]
         router.setdefault("static_routes", []).extend(routes)
         names: Row = {"name": network.names.peer_dns(name), "switches": []}
-        names["records"] = records_for_peer(network, choices, peer, offered)
+        names["records"] = records_for_peer(network, allocation, peer, offered)
         if dns_options:
             names["options"] = dict(dns_options)
         rows.add("dns", peer.key, names)

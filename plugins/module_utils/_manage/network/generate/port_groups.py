@@ -18,7 +18,7 @@ from ...security_groups.notices import Notices
 from ...security_groups.security_groups import port_groups
 from ...security_groups.text import ALLOW, DROP, Row, any_of, one_of
 from ...security_groups.tracking import Traffic, check_tracking
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork
 from .acls import (
     ABOVE_REFUSALS,
@@ -40,11 +40,11 @@ from .router_policies import link_local_policies
 from .rule_addresses import RuleAddresses
 
 
-def add_filters(rows: SourcedDocument, network: DesiredNetwork, choices: Choices, release: Version) -> None:
+def add_filters(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation, release: Version) -> None:
     """Add the port groups."""
     _add_uplink_filter(rows, network)
-    addresses = RuleAddresses(network, choices)
-    refusals = refusals_of(network, choices)
+    addresses = RuleAddresses(network, allocation)
+    refusals = refusals_of(network, allocation)
     allowed: list[Traffic] = []
     for rule in network.all_rules():
         if not rule.is_refusal:
@@ -54,12 +54,12 @@ def add_filters(rows: SourcedDocument, network: DesiredNetwork, choices: Choices
     except InvalidPolicy as e:
         raise e.for_task() from None
     if any(workload.groups for workload in network.workloads.values()):
-        _close_excepted_listeners(rows, network, choices)
+        _close_excepted_listeners(rows, network, allocation)
         _add_refusals_at_senders(rows, network, refusals)
         if refusals:
             _keep_link_local_packets_on_link(rows)
         _add_name_lookups(rows, network, allowed)
-        _add_hairpins(rows, network, choices, ABOVE_REFUSALS if refusals else ALLOW)
+        _add_hairpins(rows, network, allocation, ABOVE_REFUSALS if refusals else ALLOW)
         _add_impostor_filter(rows, network)
         if not is_safe("DNS records without a guard", release):
             _add_dns_guard(rows, network)
@@ -153,9 +153,9 @@ def _complete_default_deny(port_group: Row, network: DesiredNetwork, has_refusal
         port_group["acls"].append({**offers, **unmatched_columns(network)})
 
 
-def _close_excepted_listeners(rows: SourcedDocument, network: DesiredNetwork, choices: Choices) -> None:
+def _close_excepted_listeners(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation) -> None:
     by_name = {row["name"]: row for row in rows.document["port_groups"]}
-    for closed in closed_listeners(network, choices):
+    for closed in closed_listeners(network, allocation):
         add_acl(by_name[network.names.security_group(closed.rule.group)], closing_acl(network, closed))
 
 
@@ -246,7 +246,7 @@ def _may_query(traffic: Traffic, servers: set[int], inside: set[int]) -> bool:
     return any(cidr.has(server) for cidr, server in product(filter(None, cidrs), reachable))
 
 
-def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, choices: Choices, priority: int) -> None:
+def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation, priority: int) -> None:
     """Let a backend reach itself through its load balancer.
 
     The packet then comes back from the address of the load balancer, which no rule names.
@@ -257,7 +257,7 @@ def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, choices: Choic
         filtered_ports = [backend.port for backend in balancer.backends if backend.groups]
         if filtered_ports:
             ports.update(filtered_ports)
-            addresses += choices.of_balancer(balancer)
+            addresses += allocation.of_balancer(balancer)
     if ports:
         name = network.names.internal_group(InternalGroup.HAIRPINS)
         from_balancers = among("src", dict.fromkeys(addresses))

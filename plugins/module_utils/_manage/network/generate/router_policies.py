@@ -20,7 +20,7 @@ from ...._ovn.network.generated import (
 from ...._ovn.routes import Route, RouterRows, behind, gateway_ports, routes_of, without
 from ...._ovn.values import listed
 from ...security_groups.text import Row, one_of
-from ..allocation.allocate import Choices
+from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork, Peer, Uplink, Workload
 from ..definition.raw_rows import raw_routes
 from .acls import among
@@ -32,16 +32,16 @@ _OFF_LINK = 3
 _EXCEPTION = CLOSED_SUBNET_PRIORITY + 1
 
 
-def policies(network: DesiredNetwork, choices: Choices) -> Iterator[Row]:
+def policies(network: DesiredNetwork, allocation: Allocation) -> Iterator[Row]:
     """Return the policies that follow from the keys of a network."""
     if any(workload.groups for workload in network.workloads.values()):
         yield _policy(GUARD_PRIORITY, "drop", DHCP_REQUESTS)
     if network.uplink:
         for version in (4, 6):
-            yield from _closed_subnets(network, choices, version)
+            yield from _closed_subnets(network, allocation, version)
         yield from _unused_addresses(network, network.uplink)
     for peer in network.peers.values():
-        yield from _link_filter(network, choices, peer)
+        yield from _link_filter(network, allocation, peer)
 
 
 def _unused_addresses(network: DesiredNetwork, uplink: Uplink) -> Iterator[Row]:
@@ -64,7 +64,7 @@ def link_local_policies() -> list[Row]:
     ]
 
 
-def _link_filter(network: DesiredNetwork, choices: Choices, peer: Peer) -> Iterator[Row]:
+def _link_filter(network: DesiredNetwork, allocation: Allocation, peer: Peer) -> Iterator[Row]:
     """Let the link to a peer carry only packets between its addresses and the listed subnets.
 
     The peer's switches translate the addresses of the load balancers that it may use, so no packet has one here.
@@ -77,7 +77,7 @@ def _link_filter(network: DesiredNetwork, choices: Choices, peer: Peer) -> Itera
         own |= AddressRanges.of_cidrs(subnet.cidrs.values())
     balanced: list[str] = []
     for balancer in network.balancers:
-        balanced += choices.of_balancer(balancer)
+        balanced += allocation.of_balancer(balancer)
     for version in (4, 6):
         if not theirs.of_version(version):
             yield _policy(GUARD_PRIORITY, "drop", f"inport == {link}", f"ip{version}")
@@ -99,7 +99,7 @@ def _outside_of(addresses: AddressRanges, version: int, end: str) -> str:
     return one_of(f"ip{version}.{end}", (AddressRanges.of_versions([version]) - addresses).cidrs())
 
 
-def _closed_subnets(network: DesiredNetwork, choices: Choices, version: int) -> Iterator[Row]:
+def _closed_subnets(network: DesiredNetwork, allocation: Allocation, version: int) -> Iterator[Row]:
     """Drop packets to the uplink from subnets with `outside: none`.
 
     The filter of the uplink drops them too, but only after the router has asked for the next hop.
@@ -112,7 +112,7 @@ def _closed_subnets(network: DesiredNetwork, choices: Choices, version: int) -> 
     yield _policy(
         CLOSED_SUBNET_PRIORITY, "drop", f"outport == {uplink}", one_of(f"ip{version}.src", [*closed.values()])
     )
-    for match in dict.fromkeys(_translated(network, choices, version, set(closed))):
+    for match in dict.fromkeys(_translated(network, allocation, version, set(closed))):
         yield _policy(_EXCEPTION, "allow", match)
 
 
@@ -172,25 +172,25 @@ def _policy(priority: int, action: str, *terms: str) -> Row:
     return {"priority": priority, "match": " && ".join(terms), "action": action}
 
 
-def _translated(network: DesiredNetwork, choices: Choices, version: int, closed: set[str]) -> Iterator[str]:
+def _translated(network: DesiredNetwork, allocation: Allocation, version: int, closed: set[str]) -> Iterator[str]:
     """Return matches for the packets of closed subnets that get an outside address anyway.
 
     They are those of floating IPs, and the replies of backends.
     """
     with_floating_ip = [workload for workload in network.workloads.values() if version in workload.floating]
-    if senders := _addresses_in(closed, with_floating_ip, choices, version):
+    if senders := _addresses_in(closed, with_floating_ip, allocation, version):
         yield one_of(f"ip{version}.src", senders)
     for balancer in network.balancers:
-        backends = _addresses_in(closed, balancer.backends, choices, version)
+        backends = _addresses_in(closed, balancer.backends, allocation, version)
         if backends and balancer.link in (None, network.uplink):
             ports = [str(port) for port in sorted(set(balancer.ports.values()))]
             yield f"{one_of(f'ip{version}.src', backends)} && {one_of(f'{balancer.protocol}.src', ports)}"
 
 
-def _addresses_in(subnets: set[str], workloads: list[Workload], choices: Choices, version: int) -> list[str]:
+def _addresses_in(subnets: set[str], workloads: list[Workload], allocation: Allocation, version: int) -> list[str]:
     """Return the addresses of one IP version that some workloads have in some subnets."""
     addresses = []
     for workload in workloads:
         if workload.subnet.name in subnets:
-            addresses += choices.addresses["workloads", workload.name]
+            addresses += allocation.addresses["workloads", workload.name]
     return [address for address in addresses if version_of_text(address) == version]

@@ -11,7 +11,7 @@ from functools import cached_property
 from ...._base.address_ranges import PRIVATE, AddressRanges
 from ...._base.addresses import version_of_text
 from ...security_groups.security_groups import traffic_of
-from ..allocation.allocate import UPLINK, Choices
+from ..allocation.allocate import UPLINK, Allocation
 from ..definition.model import DesiredNetwork, Remote, Rule, Workload
 from .destinations import behind_router
 
@@ -22,9 +22,9 @@ _LOCAL = ("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16")
 class RuleAddresses:
     """Resolves the rules of one network."""
 
-    def __init__(self, network: DesiredNetwork, choices: Choices) -> None:
+    def __init__(self, network: DesiredNetwork, allocation: Allocation) -> None:
         self._network = network
-        self._choices = choices
+        self._allocation = allocation
 
     def named_by(self, rule: Rule) -> AddressRanges:
         """Return the addresses at the other end of a rule's connections, without its exceptions.
@@ -58,7 +58,7 @@ class RuleAddresses:
         """Return the router's addresses in the IP versions in which one of some workloads has no floating IP."""
         inside = [workload for workload in self._network.workloads.values() if workload.subnet.at_router]
         shared = []
-        for address in self._choices.addresses.get(UPLINK, ()):
+        for address in self._allocation.addresses.get(UPLINK, ()):
             version = version_of_text(address)
             translated = [workload for workload in inside if version not in workload.floating]
             if any(self.is_among(workload, version, senders) for workload in translated):
@@ -92,14 +92,14 @@ class RuleAddresses:
         """Return the addresses that some workloads have in their subnets."""
         texts: list[str] = []
         for workload in workloads:
-            texts += self._choices.addresses["workloads", workload.name]
+            texts += self._allocation.addresses["workloads", workload.name]
         return AddressRanges.of_texts(texts)
 
     def floating_ips_of(self, addresses: AddressRanges) -> AddressRanges:
         """Return the floating IPs that lead to some addresses."""
         floating = []
         for workload in self._network.workloads.values():
-            outside = self._choices.addresses.get(("floating_ips", workload.name), ())
+            outside = self._allocation.addresses.get(("floating_ips", workload.name), ())
             for version, address in zip(workload.floating, outside):
                 if self.is_among(workload, version, addresses):
                     floating.append(address)
@@ -107,7 +107,7 @@ class RuleAddresses:
 
     def is_among(self, workload: Workload, version: int, addresses: AddressRanges) -> bool:
         """Whether a workload has one of some addresses in an IP version."""
-        by_version = dict(zip(workload.subnet.cidrs, self._choices.addresses["workloads", workload.name]))
+        by_version = dict(zip(workload.subnet.cidrs, self._allocation.addresses["workloads", workload.name]))
         return version in by_version and addresses.has(by_version[version])
 
     @cached_property
@@ -117,7 +117,7 @@ class RuleAddresses:
         for subnet in self._network.subnets.values():
             own |= AddressRanges.of_cidrs(subnet.cidrs.values())
         outside: list[str] = []
-        for (section, _name), addresses in self._choices.addresses.items():
+        for (section, _name), addresses in self._allocation.addresses.items():
             if section in ("uplink", "floating_ips", "load_balancers"):
                 outside += addresses
         own |= AddressRanges.of_texts(outside)

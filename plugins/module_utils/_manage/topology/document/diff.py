@@ -70,7 +70,7 @@ def count(changes: list[RowChange]) -> Counts:
 
 
 def digest(owner: Optional[str], changes: list[RowChange]) -> str:
-    """Return a text that is the same for the same changes, in any order."""
+    """Return a string that is the same for the same changes, in any order."""
     encode = json.JSONEncoder(sort_keys=True, check_circular=False).encode
     hashes = []
     for change in changes:

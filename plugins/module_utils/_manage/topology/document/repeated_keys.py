@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Any
 
-_TOKEN = r'("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]'  # a text, which is a key if a colon follows, or a brace
+_TOKEN = r'("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?|[{}]'  # a string, which is a key if a colon follows, or a brace
 
 
 class RepeatedKey(ValueError):
@@ -26,7 +26,7 @@ class RepeatedKey(ValueError):
 
 
 def same(first: Any, second: Any) -> bool:
-    """Return whether two values are equal, also as texts: for Python, 1.10 equals 1.1, and true equals 1."""
+    """Return whether two values are equal, also as strings: for Python, 1.10 equals 1.1, and true equals 1."""
     if isinstance(first, dict) and isinstance(second, dict):
         return first.keys() == second.keys() and all(same(value, second[key]) for key, value in first.items())
     if isinstance(first, list) and isinstance(second, list):

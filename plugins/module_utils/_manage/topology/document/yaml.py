@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read YAML, and keep what was typed.
 
-Without quotes, 12:30:45, 0x1F or 1.10 may be meant as a text, `no` as a name, and 0100 as one hundred.
+Without quotes, 12:30:45, 0x1F or 1.10 may be meant as a string, `no` as a name, and 0100 as one hundred.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ _LEADING_ZERO = re.compile(r"[-+]?0[0-9]+")
 
 
 def yaml_load(text: str) -> Any:
-    """Return the value of a YAML document. Dates are texts.
+    """Return the value of a YAML document. Dates are strings.
 
     :raises RepeatedKey: a dictionary has different values for one key.
     """

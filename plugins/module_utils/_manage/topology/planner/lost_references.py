@@ -67,7 +67,7 @@ def _weak_references(schema: Schema, removed: Mapping[str, PrunedRow]) -> Iterat
 
 
 def lost_names(client: Client, owner: str, removed: Mapping[str, PrunedRow], kinds: Kinds) -> Iterator[str]:
-    """Return warnings about the rows of others that name a removed port in a text, such as `parent_name`."""
+    """Return warnings about the rows of others that name a removed port in a string, such as `parent_name`."""
     for target in ("Logical_Switch_Port", "Logical_Router_Port"):
         gone = _vanishing_names(target, removed, kinds)
         if not gone:
@@ -94,7 +94,7 @@ def _vanishing_names(table: str, removed: Mapping[str, PrunedRow], kinds: Kinds)
 
 
 def _texts_that_name(schema: Schema, target: str) -> Iterator[tuple[str, TextReference]]:
-    """Return the texts that can name a row of `target`, each with its table, if the rows of this can have an owner."""
+    """Return the strings that can name a row of `target`, each with its table, if its rows can have an owner."""
     for table, texts in TEXT_REFERENCES.items():
         for text in texts:
             if text.target == Ref(target) and schema.has(table, text.name) and BY_TABLE[table].has_owner:

@@ -78,7 +78,7 @@ def _names_in_document(kinds: Kinds, tables: set[str]) -> tuple[Container[tuple[
 
 
 def texts(kinds: Kinds, schema: Schema) -> list[tuple[Ref, str, str]]:
-    """Return the rows outside the document that texts name, with the path of the option."""
+    """Return the rows outside the document that strings name, with the path of the option."""
     named: list[tuple[Ref, str, str]] = []
     for kind, rows in kinds.items():
         columns = {reference.name for reference in TEXT_REFERENCES.get(kind.entity.table, ())}
