@@ -1,4 +1,3 @@
 ---
 - name: Use the facts that the playbook has gathered
-  ansible.builtin.meta: noop
-  tags: [never] # Ansible warns about a file without tasks
+  block: [] # Ansible warns about an empty file
