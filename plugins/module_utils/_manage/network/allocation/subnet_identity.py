@@ -16,19 +16,13 @@ from ..definition.model import DesiredNetwork
 from ..definition.parse import read_network
 from ..definition.values import hosts
 from .allocate import AssignedAddresses
+from .renames import subnet_successors
 
 
 def earlier_names(network: DesiredNetwork, stored: StoredNetwork) -> dict[str, str]:
-    """Return the stored name of each subnet that exists. A new name for the same addresses is a rename."""
-    names = {name: name for name in network.subnets if name in stored.subnets}
-    removed = sorted(stored.subnets.keys() - names.keys())
-    for name in sorted(network.subnets.keys() - names.keys()):
-        addresses = AddressRanges.of_cidrs(network.subnets[name].cidrs.values())
-        overlapping = [old for old in removed if addresses & AddressRanges.of_texts(stored.subnets[old].cidr)]
-        if overlapping:
-            names[name] = overlapping[0]
-            removed.remove(overlapping[0])
-    return names
+    """Return the stored name of each subnet that exists."""
+    addresses = {name: AddressRanges.of_cidrs(subnet.cidrs.values()) for name, subnet in network.subnets.items()}
+    return {name: old for old, name in subnet_successors(stored, addresses).items()}
 
 
 def with_earlier_gateways(network: DesiredNetwork, stored: StoredNetwork) -> DesiredNetwork:

@@ -6,7 +6,7 @@
 Only rows are compared, because a rollback has no options, and a manual change is in none:
 
 1. `rows` reads them before and after the plan, and `StoredNetwork` decodes both.
-2. `compare` finds the changed records, and `lines` has their words.
+2. `compare` finds the changed records, and `lines` has their words. `new_names` finds renamed subnets and groups.
 3. `other_rows` finds the changed rows that do not follow from these records, by the table in `origins`.
 """
 
@@ -19,6 +19,7 @@ from ...topology.planner.plan import TreePlan
 from .causes import causes_in
 from .compare import compare_records
 from .lines import record_lines
+from .new_names import NewNames
 from .other_rows import RowComparer
 from .row_lines import row_lines
 from .rows import has_marks_of_a_network, read_before_and_after
@@ -32,5 +33,9 @@ def summarize(client: Client, plan: TreePlan) -> list[str]:
     before, after = map(StoredNetwork, read_before_and_after(client, network, plan.operations))
     changes = compare_records(before.records, after.records)
     comparer = RowComparer(client.schema, before, after, causes_in(changes), plan.current.all_names())
-    lines = [*record_lines(changes, before.records, after.records), *row_lines(comparer.unexplained())]
+    new_names = NewNames(before, after)
+    renamed = new_names.applied_to(before.records)
+    if renamed is not before.records:
+        changes = compare_records(renamed, after.records)
+    lines = [*new_names.lines(), *record_lines(changes, renamed, after.records), *row_lines(comparer.unexplained())]
     return [printable(" ".join(line.splitlines())) for line in lines]
