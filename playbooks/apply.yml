@@ -44,6 +44,7 @@
                 only_own: "{{ ovn_apply_only_own | default(false) }}"
                 repository: "{{ ovn_documents_repository | default('', true) }}"
                 probe_uplinks: "{{ ovn_apply_probe_uplinks | default(true) | string | lower not in ['false', 'no', 'off', '0'] }}"
+                is_scratch_site: "{{ ovn_scratch_environment is defined }}"
                 wait: "{{ ovn_apply_wait | default('hv', true) }}"
                 comment: "{{ ovn_apply_comment | default(awx_project_revision | default(''), true) }}"
                 protect_running: "{{ ovn_protect_running | default(false) }}"

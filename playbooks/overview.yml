@@ -34,6 +34,7 @@
         - name: Read the Northbound and the port bindings
           northbound.ovn.network_info:
             network: "{{ ovn_overview_network | default(omit, true) }}"
+            accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
           register: __ovn_overview
           timeout: "{{ __ovn_both.timeout | default(120) | int + 30 }}"
 

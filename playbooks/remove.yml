@@ -166,6 +166,7 @@
       northbound.ovn.chassis:
         state: absent
         bridges: "{{ dict(__ovn_here.bridges | product(['absent'])) | dict2items(key_name='name', value_name='state') }}"
+        accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
       when: __ovn_here.settings + __ovn_here.bridges != []
 
     - name: Remove the ports of OVN from bridges that stay
@@ -175,6 +176,7 @@
         table: Port
         where: {name: "{{ item }}"}
         state: absent
+        accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
       loop: "{{ __ovn_here.ports }}"
 
     - name: Turn off the hardware offload that deploy has turned on
@@ -192,6 +194,7 @@
         table: Open_vSwitch
         columns:
           other_config: "{{ dict(__ovn_here.settings | product([none])) }}"
+        accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
       when: __ovn_here.settings | length > 0
 
     - name: Remove the links, rules and sysctls of the uplinks

@@ -25,6 +25,7 @@
                 encap_types: "{{ ovn_controller_encap.steps[encap_step].types }}"
                 encap_ips: "{{ ovn_controller_encap.steps[encap_step].ips }}"
                 encap_ip_default: "{{ ovn_controller_encap.steps[encap_step].default }}"
+                accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
 
             - name: Verify that the chassis is registered with the new tunnels
               ansible.builtin.include_role:

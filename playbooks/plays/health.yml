@@ -35,6 +35,7 @@
         __ovn_health: >-
           {{ hostvars | northbound.ovn.plan('health', central=groups['ovn_central'], chassis=groups['ovn_chassis'] | default([]),
                                               groups=groups,
+                                              accepted=ovn_accept_warnings | default([]),
                                               limits=ovn_health_limits | default({}),
                                               election_timer=ovn_databases_election_timer | default(10000)) }}
       run_once: true

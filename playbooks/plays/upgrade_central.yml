@@ -14,6 +14,7 @@
         - name: Pin the chassis
           northbound.ovn.chassis:
             external_ids: {ovn-match-northd-version: "true", northbound-upgrade: pinned}
+            accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: ../tasks/stopped.yml

@@ -6,6 +6,7 @@
 
 - name: Read the settings of ovn-controller
   northbound.ovn.chassis:
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   register: __ovn_keys
 
 - name: Keep the flows while ovn-controller restarts
@@ -38,6 +39,7 @@
 - name: Unpin the chassis
   northbound.ovn.chassis:
     external_ids: {ovn-match-northd-version: null, northbound-upgrade: null}
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   when: "'northbound-upgrade' in __ovn_keys.row.external_ids"
 
 - name: Wait until ovn-controller is connected and the chassis is registered

@@ -15,5 +15,6 @@
 
 - name: Read the settings of ovn-controller
   northbound.ovn.chassis:
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   register: __ovn_keys
   when: inventory_hostname in __ovn_chassis

@@ -21,6 +21,7 @@
   northbound.ovn.logical_switch_port:
     uuid: "{{ item._uuid }}"
     tag_request: "{{ item.tag }}"
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   loop: "{{ __ovn_tagged.tables.Logical_Switch_Port }}"
   loop_control:
     label: "{{ item.name | to_json }}"

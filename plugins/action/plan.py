@@ -10,8 +10,13 @@ from collections.abc import Mapping
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import FILES, plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.playbook_warnings import (
+    ShownWarnings,
+    read_acceptance,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.screen import is_read_by_people
 
 SPEC = {
@@ -58,13 +63,16 @@ class ActionModule(ActionBase):
         arguments = {**collect(variables, options["reported"]), **options["given"]}
         if options["with_play"]:
             arguments["play"] = Play.of_task(self, variables)
+        acceptance = read_acceptance(variables, self._templar)
         planned = plan(options["name"], **arguments)
-        if planned.get("notes") and is_read_by_people() and not self._task.no_log:
+        warnings = ShownWarnings.of(map(Diagnostic._make, planned.pop("warnings", ())), acceptance)
+        notes = [*planned.get("notes", ()), *warnings.accepted]
+        if notes and is_read_by_people() and not self._task.no_log:
             # at once, since each call passes a queue between processes
-            self._display.display("\n".join("  " + " ".join(note.splitlines()) for note in planned["notes"]))
-        for warning in planned.pop("warnings", ()):
-            self._display.warning(" ".join(warning.splitlines()))
-        result.update(planned)
+            self._display.display("\n".join("  " + " ".join(note.splitlines()) for note in notes))
+        for line in warnings.lines:
+            self._display.warning(" ".join(line.splitlines()))
+        result.update(planned, diagnostics=warnings.records)
         if planned.get("refusals") and options["refuse"]:
             result.update(failed=True, msg="\n".join([options["refusal"], *planned["refusals"]]))
         return result

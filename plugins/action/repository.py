@@ -13,7 +13,13 @@ from typing import Any
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import lookup_loader
+from ansible_collections.northbound.ovn.plugins.module_utils._base.acceptance import Acceptance
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import extra_variables
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.playbook_warnings import (
+    ShownWarnings,
+    read_acceptance,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun, ApplySettings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import find_drift
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.settings import (
@@ -53,7 +59,9 @@ class ActionModule(ActionBase):
 
     _variables: dict[str, Any]
     _diffs: list[Result]
-    _warnings: list[Any]
+    _diagnostics: list[Diagnostic]
+    _repeated: list[Diagnostic]
+    _warnings_of_ansible: list[Any]
 
     def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Do one step."""
@@ -61,11 +69,14 @@ class ActionModule(ActionBase):
         _validation, options = self.validate_argument_spec(SPEC)
         self._variables = task_vars or {}
         self._diffs = []
-        self._warnings = []
+        self._diagnostics = []
+        self._repeated = []
+        self._warnings_of_ansible = []
+        acceptance = read_acceptance(self._variables, self._templar)
         try:
             if options["step"] == "read":
                 return {**result, "changed": False, "content": self._read(**options["given"])}
-            return {**result, **self._use_site(options)}
+            return {**result, **self._use_site(options, acceptance)}
         except StepFailed as e:
             return {**result, "failed": True, "msg": make_printable(f"Nothing was changed.\n{e}")}
         except HostLost as e:
@@ -91,23 +102,23 @@ class ActionModule(ActionBase):
         texts = {owner: json.dumps(document) for owner, document in documents.items()}
         return {"run": run, "documents": texts, "notes": notes}
 
-    def _check_guards(self, playbook: str) -> list[str]:
-        """Fail if the command has a slip that disables a guard. Return the messages about those in the inventory."""
-        messages = near_misses(playbook, self._variables)
-        refusals = [messages[name] for name in extra_variables() if name in messages]
+    def _check_guards(self, playbook: str) -> list[dict[str, str]]:
+        """Fail if the command has a slip that disables a guard. Return the warnings about those in the inventory."""
+        warnings = near_misses(playbook, self._variables)
+        refusals = [warnings[name].text for name in extra_variables() if name in warnings]
         if not self._task.check_mode:
             refusals += hidden_approval(playbook, self._variables)
         if refusals:
             raise StepFailed(refusals)
-        return list(messages.values())
+        return [warning.to_result() for warning in warnings.values()]
 
-    def _use_site(self, options: Mapping[str, Any]) -> Result:
+    def _use_site(self, options: Mapping[str, Any], acceptance: Acceptance) -> Result:
         content = options["content"]
         given = options["given"]
         site = DocumentSite(self, content["run"], content["documents"], options["defaults"])
         check = bool(self._task.check_mode)
         for note in content["notes"]:
-            self.add_warning(note)
+            self.add_warning(Diagnostic(**note), in_answer=True)
 
         unmet = []
         pending: Result = {}
@@ -123,7 +134,8 @@ class ActionModule(ActionBase):
             unmet = [f"{failure['name']}: {failure['summary']}" for failure in run.failures]
             pending = run.pending
 
-        notes = [note for note in content["notes"] if note not in answer.lines]
+        warnings = ShownWarnings.of(self._diagnostics, acceptance)
+        notes = [*ShownWarnings.of(self._repeated, acceptance).lines, *warnings.accepted]
         hosts = self._variables["groups"].get("ovn_chassis", [])
 
         return {
@@ -132,7 +144,8 @@ class ActionModule(ActionBase):
             "pending": pending,
             "probes": list(probes(pending.get("uplinks", ()), hosts, self._variables["hostvars"])),
             "diff": self._diffs,
-            "warnings": self._warnings,
+            "warnings": [*self._warnings_of_ansible, *warnings.lines],
+            "diagnostics": warnings.records,
         }
 
     def call(self, options: Mapping[str, Any], diff: bool) -> Result:
@@ -147,7 +160,8 @@ class ActionModule(ActionBase):
             return {"failed": True, "msg": str(e)}
         finally:
             self._task.diff = task_diff
-        self._warnings += result.get("warnings") or ()
+        self._warnings_of_ansible += result.get("warnings") or ()
+        self._diagnostics += [Diagnostic(**record) for record in result.get("diagnostics", ())]
         return dict(result)
 
     def show(self, diff: Result) -> None:
@@ -156,9 +170,11 @@ class ActionModule(ActionBase):
             show_summary(self._display, diff)
         self._diffs.append(diff)
 
-    def add_warning(self, warning: str) -> None:
-        """Add a warning to the result."""
-        self._warnings.append(make_printable(warning))
+    def add_warning(self, warning: Diagnostic, in_answer: bool = False) -> None:
+        """Add a warning to the result. An important one is repeated in the answer."""
+        self._diagnostics.append(warning)
+        if in_answer:
+            self._repeated.append(warning)
 
     def say(self, line: str) -> None:
         """Print a line at once."""

@@ -163,6 +163,7 @@ def diagram(
 def _check_keys(document: Mapping[Any, Any]) -> None:
     """Report the keys that are not tables, since the diagram omits them."""
     from ansible.utils.display import Display
+    from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
     from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few, printable
     from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS
     from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import BACKUP
@@ -172,7 +173,8 @@ def _check_keys(document: Mapping[Any, Any]) -> None:
         return
     problem = f"these keys are not tables: {few(unknown)}"
     if "logical_switches" in document or "logical_routers" in document:
-        Display().warning(f"northbound.ovn.diagram: {problem}. The diagram omits them.")
+        warning = Diagnostic("input_not_supported", "northbound.ovn.diagram", f"{problem}. The diagram omits them.")
+        Display().warning(warning.line)
         return
     raise AnsibleFilterError(
         f"northbound.ovn.diagram: the input has no logical_switches or logical_routers, and {problem}. "

@@ -204,7 +204,7 @@ def kubernetes_objects(
     except RecursionError:
         raise AnsibleFilterError("northbound.ovn.kubernetes_objects: manifests: are nested too deeply.") from None
     for notice in translation.notices:
-        Display().warning(f"northbound.ovn.kubernetes_objects: {notice}.")
+        Display().warning(notice.within("northbound.ovn.kubernetes_objects").line)
     return translation.document
 
 

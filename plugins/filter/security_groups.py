@@ -112,8 +112,8 @@ def security_groups(groups: Any, prefix: str = "sg", ports: Mapping[str, Any] | 
         rows = port_groups(given, prefix, notices)
     except InvalidPolicy as error:
         raise AnsibleFilterError(f"northbound.ovn.security_groups: {error}.") from error
-    for notice in notices.texts():
-        Display().warning(f"northbound.ovn.security_groups: {notice}.")
+    for notice in notices.warnings():
+        Display().warning(notice.within("northbound.ovn.security_groups").line)
     return {"port_groups": rows}
 
 

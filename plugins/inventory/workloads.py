@@ -164,6 +164,7 @@ class InventoryModule(RowInventory):
 
         `shop_web` can be a group of the network `shop`, or the network `shop-web`.
         """
+        from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
         from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import OWNER_KEY
 
         hosts = self.inventory.groups[group].hosts if group in self.inventory.groups else []
@@ -171,10 +172,9 @@ class InventoryModule(RowInventory):
             host.vars[self.VARIABLE]["external_ids"].get(OWNER_KEY) for host in hosts if self.VARIABLE in host.vars
         }
         for other in sorted(owners - {network, None}):
-            self.display.warning(
-                f"The group {group} has workloads of the networks {other!r} and {network!r}. "
-                "Use their inventories in separate runs."
-            )
+            message = f"The group {group} has workloads of the networks {other!r} and {network!r}."
+            warning = Diagnostic("inventory_group_shared", "", message, "Use their inventories in separate runs.")
+            self.display.warning(warning.line)
 
     def refusal(self, host: str, row: dict[str, Any]) -> str:
         if not self._logins:

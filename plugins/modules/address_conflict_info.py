@@ -22,6 +22,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
 seealso:
   - module: northbound.ovn.topology
@@ -45,6 +46,11 @@ conflicts:
   type: list
   elements: dict
   contains:
+    code:
+      description: The code that a task's warning about this conflict has.
+      returned: success
+      type: str
+      sample: duplicate_address
     kind:
       description: Type of conflict.
       returned: success
@@ -55,8 +61,7 @@ conflicts:
       returned: success
       type: str
 summary:
-  description: The conflicts as a short list of strings. More than three conflicts of the same type are combined into
-    one entry.
+  description: The conflicts as a short list of strings. Beyond ten conflicts of the same type, the rest are counted.
   returned: success
   type: list
   elements: str
@@ -69,9 +74,9 @@ quick_start()
 from contextlib import closing
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import condensed
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.address_conflicts.check import (
     all_contradictions,
-    summary,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, northbound, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
@@ -86,8 +91,11 @@ def main() -> None:
             found = all_contradictions(client)
         return {
             "changed": False,
-            "conflicts": [{"kind": finding.kind, "text": finding.text} for finding in found],
-            "summary": summary(found).texts,
+            "conflicts": [
+                {"code": finding.diagnostic.code, "kind": finding.kind, "text": finding.diagnostic.text}
+                for finding in found
+            ],
+            "summary": [line.text for line in condensed(finding.diagnostic for finding in found)],
         }
 
     guarded(module, work)

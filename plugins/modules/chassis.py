@@ -348,6 +348,11 @@ release:
   returned: success
   type: str
   sample: "25.03"
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -371,8 +376,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host im
     open_vswitch,
     running_version,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start, warn
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 
 BRIDGE = {
     "name": {"type": "str", "required": True},

@@ -23,6 +23,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._attributes.sb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.sb
 options:
   names:

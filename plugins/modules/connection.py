@@ -28,6 +28,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb_or_ic
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
@@ -130,6 +131,11 @@ uuid:
   returned: success
   type: str
   sample: 2c8f3a0e-2b39-4d4a-9d0a-1c1b7a1f2a55
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

@@ -66,6 +66,7 @@ options:
 extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._roles
+  - northbound.ovn._warnings
 seealso:
   - module: northbound.ovn.controller_info
   - module: northbound.ovn.tls_info
@@ -147,6 +148,11 @@ plan:
     deployed.
   returned: success
   type: dict
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -175,8 +181,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host im
     PID_FILE,
     controller_runs,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls, warn
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 
 DROP_IN = "/etc/systemd/system/ovn-controller.service.d/northbound.conf"
 DEFAULTS: dict[str, Any] = {
@@ -239,6 +246,7 @@ def compare(module: AnsibleModule) -> dict[str, Any]:
     roles = RoleComparison(params, "chassis")
     settings.update(host_facts.readings(run, settings, params["packages"] + roles.packages(roles.wanted_parts)))
     plan = chassis_plan.plan(host_facts.facts(run, settings), settings)
+    warnings = plan.pop("warnings")
     running = controller_runs(params)
     result: dict[str, Any] = {
         "changed": False,
@@ -266,12 +274,12 @@ def compare(module: AnsibleModule) -> dict[str, Any]:
         differences += tls_option_differences(params)
         differences += comparison.differences
         plan["problems"] += comparison.problems
-        plan["warnings"] += comparison.warnings
+        warnings += comparison.warnings
     if plan["problems"]:
         module.fail_json(msg=printable(" ".join(plan["problems"])))
     for device in uplink_findings.vlan_devices(run, plan["uplinks"]):
-        plan["warnings"].append(f"ovn_controller_bridge_mappings: {device.warning}")
-    warn(module, plan["warnings"])
+        warnings.append(device.warning.within("ovn_controller_bridge_mappings"))
+    warn(module, warnings)
 
     parts = {
         "certificate": host.certificate(run, params["host_certificate"]),

@@ -22,6 +22,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
@@ -133,6 +134,11 @@ uuid:
   returned: success
   type: str
   sample: d1a6c8f3-0b52-4f39-8a55-3f2e1b0c9d03
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

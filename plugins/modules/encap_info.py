@@ -25,6 +25,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
   - northbound.ovn._connection.sb_needed
 options:

@@ -27,6 +27,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._attributes.sb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.sb
   - northbound.ovn._connection.copy
 requirements:

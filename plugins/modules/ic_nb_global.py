@@ -21,6 +21,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.ic
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.ic
   - northbound.ovn._connection.ic_wait
 options:
@@ -80,6 +81,11 @@ uuid:
   returned: success
   type: str
   sample: 4f2d5c53-8a53-44b0-b9ee-1c9e0a7f3d15
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

@@ -91,6 +91,11 @@ outdated:
   returned: success
   type: dict
   sample: {ovn-controller: /etc/default/ovn-host is newer than its process}
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -100,7 +105,6 @@ quick_start()
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation import model, record, report
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.apply import apply_plan
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.plan import (
@@ -109,6 +113,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installatio
     make_plan,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import WarningModule, warn
 
 
 def install(module: AnsibleModule) -> dict[str, Any]:
@@ -137,8 +142,7 @@ def install(module: AnsibleModule) -> dict[str, Any]:
             warnings = apply_plan(
                 module.run_command, plan, scope, params["contents"], params["records"], role_list.name
             )
-            for warning in warnings:
-                module.warn(printable(warning))
+            warn(module, warnings)
         records[role_list.name] = plan.record
         result["paths"] += plan.paths
         for change in plan.stops + plan.unit_changes:
@@ -151,7 +155,7 @@ def install(module: AnsibleModule) -> dict[str, Any]:
 
 def main() -> None:
     """Run the module."""
-    module = AnsibleModule(
+    module = WarningModule(
         argument_spec={
             "list": {"type": "dict"},
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},

@@ -23,6 +23,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
@@ -258,6 +259,11 @@ uuid:
   returned: success
   type: str
   sample: 9f4d0d1c-52f5-4f2a-8f16-3b7f0b6b8b7e
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

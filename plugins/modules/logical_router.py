@@ -23,6 +23,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
@@ -129,6 +130,11 @@ uuid:
   returned: success
   type: str
   sample: 0a0c1b5e-64f4-4b0e-8a55-2a3d7fd6c1ab
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

@@ -24,6 +24,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
@@ -220,6 +221,11 @@ uuid:
   returned: success
   type: str
   sample: e6b0f5f4-1b1a-4fd2-8d6e-7a4ab4ed2c11
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

@@ -30,6 +30,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
@@ -382,6 +383,11 @@ unowned:
   type: list
   elements: str
   sample: [ACL to-lport 2000 ip4 in Logical_Switch shop-web]
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

@@ -41,6 +41,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
 seealso:
   - plugin: northbound.ovn.overview
@@ -258,6 +259,11 @@ default_drop:
   description: Whether C(options:default_acl_drop) in C(NB_Global) drops packets that match no ACL.
   returned: success
   type: bool
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -268,6 +274,7 @@ import gc
 from contextlib import closing
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.one_network import read_northbound
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.overview import overview
@@ -281,9 +288,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
     northbound,
     southbound,
     start,
-    warn,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 
 
 def main() -> None:
@@ -301,7 +308,13 @@ def main() -> None:
         except OvsdbError as e:
             warn(
                 module,
-                [f"sb_remotes: chassis and states are unknown, because the Southbound cannot be read: {e.message}"],
+                [
+                    Diagnostic(
+                        "southbound_unreadable",
+                        "sb_remotes",
+                        f"chassis and states are unknown, because the Southbound cannot be read: {e.message}",
+                    )
+                ],
             )
             return BindingStates()
 

@@ -117,6 +117,11 @@ damaged:
   returned: success
   type: dict
   sample: {}
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -127,8 +132,9 @@ import os
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.disk import sync_directory
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import (
     Backup,
     backups,
@@ -149,6 +155,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.wor
     workspace,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import (
+    WarningModule,
+    warn,
+)
 
 
 def is_same(newest: Backup, digest: str) -> bool:
@@ -242,12 +252,12 @@ def work_beside(module: AnsibleModule) -> dict[str, Any]:
     except OSError as error:
         raise ClusterError(f"{db.name}: the backup was not made: {error}") from error
     for file, why in result["damaged"].items():
-        module.warn(printable(f"{file} is damaged: {why}."))
+        warn(module, [Diagnostic("backup_damaged", file, f"is damaged: {why}", "delete the file")])
     return result
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = WarningModule(
         argument_spec={
             **SERVER_SPEC,
             "directory": {"type": "path", "default": "/var/backups/ovn"},

@@ -66,6 +66,11 @@ newest:
       description: Number of rows and their digest, for each table that has rows.
       type: dict
       sample: {Logical_Switch: {rows: 2, digest: 5d41402abc4b2a76b9719d911017c592e14f2d1f5e1ee0c6a2e9c4a6f1c2a9d0}}
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -78,10 +83,15 @@ import time
 from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import backup_files, read_backup
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import DATABASES, ClusterError
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import (
+    WarningModule,
+    warn,
+)
 
 
 def newest(module: AnsibleModule, name: str) -> Optional[dict[str, Any]]:
@@ -92,7 +102,7 @@ def newest(module: AnsibleModule, name: str) -> Optional[dict[str, Any]]:
         try:
             content = read_backup(file, name)
         except ClusterError as error:
-            module.warn(error.message)
+            warn(module, [Diagnostic("backup_damaged", file, error.message)])
             continue
         age = int(time.time()) - calendar.timegm(time.strptime(made, "%Y%m%dT%H%M%SZ"))
         found = {"schema_version": content.schema_version, "content": content.digest, "tables": content.described()}
@@ -116,7 +126,7 @@ def search(module: AnsibleModule) -> dict[str, Any]:
 
 
 def main() -> None:
-    module = AnsibleModule(
+    module = WarningModule(
         argument_spec={
             "databases": {
                 "type": "list",

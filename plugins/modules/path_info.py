@@ -25,6 +25,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._attributes.sb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.sb
   - northbound.ovn._connection.trace
 requirements:
@@ -354,6 +355,11 @@ problem:
   description: Why the task failed, without the remedy.
   returned: failure, if the options are valid
   type: str
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

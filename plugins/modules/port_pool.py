@@ -29,6 +29,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
   - northbound.ovn._connection.sb_needed
   - northbound.ovn._connection.wait
@@ -151,6 +152,11 @@ draining:
   type: list
   elements: str
   sample: [default_shop-10.1.0.110]
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -170,9 +176,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
     northbound,
     southbound,
     start,
-    warn,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 
 
 def described(ports: list[PoolPort]) -> dict[str, Any]:

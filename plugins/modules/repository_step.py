@@ -20,6 +20,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
@@ -91,6 +92,11 @@ outcome:
   description: The facts from which M(northbound.ovn.repository) builds its answer.
   returned: success
   type: dict
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -151,6 +157,7 @@ def main() -> None:
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
         }
     )
+    module.shows_warnings = False
 
     def work() -> dict[str, Any]:
         with closing(northbound(module.params)) as client:

@@ -21,6 +21,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.info
   - northbound.ovn._connection
+  - northbound.ovn._warnings
 options:
   db:
     description: Address of the Open vSwitch database on this host.

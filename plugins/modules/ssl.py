@@ -27,6 +27,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb_or_ic
   - northbound.ovn._connection.sb_remotes
   - northbound.ovn._connection.wait
@@ -155,6 +156,11 @@ uuid:
   returned: success
   type: str
   sample: 6a1f8f2e-5d3b-4f0c-8a57-0f9f0f2d9c11
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

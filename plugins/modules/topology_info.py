@@ -28,6 +28,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
 options:
   owner:
@@ -86,6 +87,11 @@ document:
       - name: web
         ports:
           - {name: web-1, addresses: ["02:00:00:00:00:01 10.1.0.11"]}
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -96,11 +102,13 @@ import gc
 from contextlib import closing
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export.document import export
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.recreation import recreation_warnings
-from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, northbound, start, warn
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, northbound, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 
 
 def main() -> None:
@@ -117,7 +125,7 @@ def main() -> None:
             if not isinstance(names, list):
                 raise InvalidValue(f"{table}: {names!r} is not a list of names", option="roots")
         with closing(northbound(params)) as client:
-            omissions: list[str] = []
+            omissions: list[Diagnostic] = []
             document = export(client, params["owner"], params["roots"], omissions)
             warn(module, [*omissions, *recreation_warnings(client, document)])
         return {"changed": False, "document": document}

@@ -27,6 +27,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.nb
   - northbound.ovn._match
 requirements:
@@ -245,6 +246,11 @@ markdown:
   description: The connections as a diagram and a table in Markdown, for a comment on a merge request.
   returned: success
   type: str
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -254,6 +260,7 @@ quick_start()
 import time
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._task.compare_copies import compare_copies
 from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC, CopyChange
@@ -266,6 +273,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
     start,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.expected import (
     ExpectedChanges,
     service_of,
@@ -313,9 +321,8 @@ def main() -> None:
         change = CopyChange("src" if params["src"] else "document", document, params, checked_matches(params))
         changes, networks = compare_copies(module, change, deadline)
         if changes.simulated_because:
-            module.warn(
-                printable(f"ovn-trace has confirmed connections instead of real packets: {changes.simulated_because}")
-            )
+            message = f"ovn-trace has confirmed connections instead of real packets: {changes.simulated_because}"
+            warn(module, [Diagnostic("simulated", "", message)])
         left_out = sum(changes.left_out.values())
         shown = {"summary": summary(changes.rows), "markdown": markdown(changes.rows, left_out)}
         result = {"changed": False, **changes.rows, "left_out": left_out, **shown}

@@ -22,6 +22,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.ic
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.ic
   - northbound.ovn._connection.ic_wait
   - northbound.ovn._state
@@ -139,6 +140,11 @@ uuid:
   returned: success
   type: str
   sample: 0f7f9c5a-7b92-4f66-9f0e-2d9a6c3b8e41
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

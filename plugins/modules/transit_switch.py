@@ -22,6 +22,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.ic
   - northbound.ovn._connection
+  - northbound.ovn._warnings
   - northbound.ovn._connection.ic
   - northbound.ovn._connection.ic_wait
   - northbound.ovn._state
@@ -143,6 +144,11 @@ uuid:
   returned: success
   type: str
   sample: 9e1b7d1e-6c9e-4c57-8d8f-5a1d3a4e8b60
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

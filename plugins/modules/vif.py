@@ -25,6 +25,7 @@ author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
   - northbound.ovn._attributes
+  - northbound.ovn._warnings
 options:
   port:
     description:
@@ -203,6 +204,11 @@ row:
       description: Default gateways of the interface.
       type: list
       elements: str
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -217,8 +223,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif import 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif.devices import Devices
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif.vif import KINDS, validate
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.vif.vif_task import VifTask
-from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls, warn
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 
 SPEC: dict[str, Any] = {
     **TLS_SPEC,

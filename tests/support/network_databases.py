@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 
 UPLINK = {"network": "public", "gateway": "192.0.2.254/24", "addresses": "192.0.2.10-192.0.2.99", "dns": ["192.0.2.53"]}
 DUAL_UPLINK = {
@@ -90,9 +90,10 @@ class Networks:
     def apply(self, options: dict[str, Any], check: bool = False, warns: str = "") -> dict[str, Any]:
         """Apply a network, which must give exactly the expected warning, beside the one about its losses."""
         result = run_module("network", {**self.remotes, **options}, check=check, warnings=True)
-        found = [text for text in warning_texts(result) if not LOSSES.match(text)]
+        usual = ["network_loss", "backup_written"]
         if "EDNS" not in warns:  # every network gets this warning on OVN 23.03
-            found = [text for text in found if "queries with EDNS" not in text]
+            usual.append("dns_without_edns")
+        found = warning_texts(result, without=usual)
         assert [warns in text for text in found] == [True] * bool(warns), found
         return result
 

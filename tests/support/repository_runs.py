@@ -11,6 +11,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.undo import undo_host
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun, ApplySettings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import find_drift
@@ -90,9 +91,9 @@ class RepositoryRuns:
         """Print a diff."""
         print(diff)
 
-    def add_warning(self, warning: str) -> None:
+    def add_warning(self, warning: Diagnostic, in_answer: bool = False) -> None:
         """Keep a warning."""
-        self.warnings.append(warning)
+        self.warnings.append(warning.text)
 
 
 def _expected(answer: RunAnswer, fails: Optional[str]) -> RunAnswer:

@@ -14,7 +14,7 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from functools import cache
 from types import ModuleType
 from typing import Any, NoReturn
@@ -22,6 +22,7 @@ from unittest import mock
 
 from ansible.module_utils import basic
 from ansible.module_utils.common import warnings as ansible_warnings
+from ansible_collections.northbound.ovn.tests.support.project.warning_codes import DECLARED
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 Result = dict[str, Any]
@@ -29,11 +30,17 @@ Result = dict[str, Any]
 UNMET = "unmet"  # for `fails`: a module has completed its test of the network, and the network has failed it
 _USUAL_TIMEOUT = 30
 
-# Warnings about strings that name missing rows, and about rows that lack a value: most tests and examples have no
-# complete network.
-INCOMPLETE = ("does not exist, so OVN ignores this value", "there is no port", "missing, so")
-REMOVED = "prune removes "  # many tests remove ACLs that drop
-LOSSES = re.compile(r"network \S+: the task ")  # and parts of networks
+# Warnings that a test need not expect. Most tests and examples have no complete network, and many remove parts of one.
+INCOMPLETE = ("named_row_missing", "match_port_missing", "value_missing")
+REMOVALS = (
+    "network_loss",
+    "backup_written",
+    "prune_breaks_reference",
+    "prune_removes_drop_rules",
+    "prune_removes_running_ports",
+)
+_CODE_AT_END = re.compile(r" \[(\w+)\]$")
+_ACCEPTED = re.compile(r"[\d,]+ accepted warnings?: ")
 
 
 class ModuleFailed(AssertionError):
@@ -122,12 +129,42 @@ def load(name: str) -> ModuleType:
     return importlib.import_module(f"ansible_collections.northbound.ovn.plugins.modules.{name}")
 
 
-def warning_texts(result: Mapping[str, Any]) -> list[str]:
-    """Return the strings of a module's warnings, which newer releases of ansible-core wrap."""
+def printed_warnings(result: Mapping[str, Any]) -> list[str]:
+    """Return a module's warnings as Ansible prints them. Newer releases of ansible-core wrap them."""
     return [
         str(warning["event"]["msg"] if isinstance(warning, dict) else warning)
         for warning in result.get("warnings") or ()
     ]
+
+
+def warning_texts(result: Mapping[str, Any], without: Collection[str] = ()) -> list[str]:
+    """Return the printed warnings without their codes, for tests of their wording.
+
+    :param without: the codes of those to leave out.
+    """
+    return [_CODE_AT_END.sub("", line) for line in printed_warnings(result) if _code_of(line) not in without]
+
+
+def texts_of(result: Mapping[str, Any], code: str) -> list[str]:
+    """Return the `warning_texts` that have one code."""
+    return warning_texts(result, without=set(warning_codes(result)) - {code})
+
+
+def warning_codes(result: Mapping[str, Any]) -> list[str]:
+    """Return the code of each warning."""
+    return [record["code"] for record in result.get("diagnostics", ())]
+
+
+def _code_of(line: str) -> str | None:
+    found = _CODE_AT_END.search(line)
+    return found[1] if found else None
+
+
+def _check_codes(name: str, result: Result) -> None:
+    """Each warning must have a record with a declared code."""
+    assert set(warning_codes(result)) <= set(DECLARED), f"{name}: a code is missing from docs/reference/warnings.yml"
+    for line in printed_warnings(result):
+        assert _code_of(line) in warning_codes(result) or _ACCEPTED.match(line), f"{name}: no code in {line!r}"
 
 
 def run_module(
@@ -141,8 +178,7 @@ def run_module(
 ) -> Result:
     """Run plugins/modules/<name>.py and return its result.
 
-    Warnings are only allowed if the test expects them, except for texts that name a missing row, since many tests have
-    no complete network.
+    Warnings are only allowed if the test expects them, except for `INCOMPLETE` and `REMOVALS`.
 
     :param fails: the expected failure: its code, `UNMET`, or words of its message. By default, the module must
         succeed. With `None`, the test judges the outcome itself.
@@ -171,6 +207,7 @@ def run_module(
             code = str(leaving.code or 0)
         finally:
             gc.enable()  # modules disable garbage collection
+            ansible_warnings._global_warnings.clear()  # a test can run this module inside another one
     try:
         result = dict(json.loads(output.getvalue()))
     except ValueError as error:
@@ -179,13 +216,10 @@ def run_module(
     if fails is not None and not _ends_as_expected(result, fails):
         raise ModuleFailed(name, fails, result)
     assert code == ("1" if failed else "0"), f"{name}: exit code {code}"
+    _check_codes(name, result)
     if not warnings:
-        found = [
-            warning
-            for warning in result.pop("warnings", [])
-            if not any(words in str(warning) for words in (*INCOMPLETE, REMOVED))
-        ]
-        found = [warning for warning in found if not LOSSES.search(str(warning))]
+        result.pop("warnings", None)
+        found = [record for record in result.pop("diagnostics", []) if record["code"] not in (*INCOMPLETE, *REMOVALS)]
         assert not found, f"{name} warns: {found}"
     assert "deprecations" not in result, f"{name}: {result['deprecations']}"
     return _FailedResult(result) if failed else result

@@ -13,6 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from typing import Any
 
 FEW = 5
 INSTALL_LIBRARIES = "apt-get install -y python3-openvswitch python3-netaddr"
@@ -72,7 +73,7 @@ class OvsdbError(Exception):
         self.object = object
         self.remote = remote
         self.details = details
-        self.warnings: list[str] = []  # what the task has found before the error
+        self.warnings: list[Any] = []  # the diagnostics that the task has found before the error
         self.results: dict[str, str | bool] = {}  # what the task returns in spite of the error
         self.written = False  # whether the task has changed the database before the error
 

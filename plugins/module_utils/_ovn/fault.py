@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from enum import Enum, Flag, auto
 from typing import Any, Optional
 
+from .._base.diagnostic import Diagnostic
 from .command import Command, commands_in
 
 
@@ -208,10 +209,18 @@ class Fault:
     @property
     def message(self) -> str:
         """All sentences, and the commands."""
-        sentences = f"{self.text} {self.seen} {self.remedy}"
+        return f"{self.text} {self.seen} {self._remedy_with_commands}"
+
+    @property
+    def _remedy_with_commands(self) -> str:
         if not self.commands:
-            return sentences
-        return f"{sentences} Run {'; '.join(command.line() for command in self.commands)}"
+            return self.remedy
+        return f"{self.remedy} Run {'; '.join(command.line() for command in self.commands)}"
+
+    def diagnostic(self, place: str) -> Diagnostic:
+        """Return the fault as a warning or a health finding."""
+        message = " ".join(filter(None, [self.text, self.seen]))
+        return Diagnostic(self.code.value, place, message, self._remedy_with_commands)
 
     def to_result(self) -> dict[str, Any]:
         """Return the fault as path_info documents `cause` and each of `faults`."""

@@ -15,7 +15,8 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from .._base.errors import InvalidValue, OvsdbError, printable
+from .._base.diagnostic import Diagnostic
+from .._base.errors import InvalidValue, OvsdbError
 from .._verify.reachability.expect import Check
 from .._verify.reachability.outcomes import Observe, Tools
 from .._verify.reachability.rule import PACKETS, SIMULATION, Observation, is_unavailable
@@ -23,6 +24,7 @@ from .._verify.trace.program import Program, TracedServer
 from .._verify.trace.reader import Reader
 from .module import COPY_SPEC, SB_SPEC, SOUTHBOUND, TRACE_SPEC, has_change, has_no_site, tls, traced_northbound
 from .sliced_site import SliceRequest, serve_slice
+from .warning_module import warn
 
 AUTO = "auto"
 ANSWER_SPEC: dict[str, Any] = {
@@ -175,6 +177,6 @@ def _answered_with_copy(module: AnsibleModule, result: dict[str, Any], why_no_co
         result.update(answered_by=SIMULATION, simulated_because=why_no_copy)
     because = result.setdefault("simulated_because", None)
     if because and module.params.get("warn_simulated", True):
-        warning = f"ovn-trace has answered instead of real packets, so lost replies are not detected: {because}"
-        module.warn(printable(warning))
+        message = f"ovn-trace has answered instead of real packets, so lost replies are not detected: {because}"
+        warn(module, [Diagnostic("simulated", "", message)])
     return result

@@ -17,7 +17,8 @@ from typing import Any, NamedTuple, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
-from .._base.errors import InvalidValue, OvsdbError, few, printable
+from .._base.diagnostic import Diagnostic
+from .._base.errors import InvalidValue, OvsdbError, few
 from .._base.ovsdb.client import Client, Select
 from .._base.ovsdb.remotes import host_name_in
 from .._base.program.daemons import Daemons
@@ -53,10 +54,10 @@ from .module import (
     southbound_queries,
     tls,
     traced_northbound,
-    warn,
 )
 from .module import southbound as southbound_of
 from .sliced_site import SliceRequest, cut_northbound, is_cut_from_copy, write_excerpt
+from .warning_module import warn
 
 _PACKAGES = {
     "ovn-controller": "ovn-host",
@@ -294,7 +295,8 @@ def read_learned_routes(module: AnsibleModule, northbound: Client, has_site: boo
         except OvsdbError as e:
             why = f"check sb_remotes: {e.message}"
     if routers:
-        module.warn(printable(f"connections that use learned routes of {few(routers)} are not compared; {why}"))
+        message = f"connections that use learned routes of {few(routers)} are not compared"
+        warn(module, [Diagnostic("learned_routes_not_compared", "", message, why)])
     return []
 
 

@@ -14,9 +14,9 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 
 from .._base.errors import InvalidValue
+from .._base.repeated_keys import RepeatedKey, json_load
 from .._base.untrusted_files import read_file
 from .._manage.topology.document.load import decoded, parsed_yaml
-from .._manage.topology.document.repeated_keys import RepeatedKey, json_load
 
 _LIMIT = 1 << 28  # bytes; 100,000 ports need about 12 MB
 

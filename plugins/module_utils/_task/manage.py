@@ -16,11 +16,11 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import InvalidValue
 from .._base.ovsdb.client import Client
-from .._manage.rows.advice import spaces, summary
+from .._manage.rows.advice import advice_for, spaces
 from .._manage.rows.apply import apply
 from .._manage.rows.desired import Desired, ListAction, desired
 from .._manage.rows.expected import ExpectedRows
-from .._manage.rows.unchanged import KNOWN, REFUSALS, changing
+from .._manage.rows.unchanged import REFUSALS, changing, existing_problem
 from .._ovn.match.columns import has_matches
 from .._ovn.tables.declare import Entity
 from .match_options import MATCH_SPEC, REFUSE_SPEC, checked_matches
@@ -36,9 +36,9 @@ from .module import (
     northbound,
     southbound,
     start,
-    warn,
 )
 from .outcome import guarded
+from .warning_module import warn
 
 LIST_SPEC: dict[str, Any] = {
     "list_action": {"type": "str", "choices": [action.value for action in ListAction], "default": "replace"}
@@ -122,7 +122,7 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
             raise
         options, label = remainder
         result = attempt(options, label)
-        warn(module, [f"{refusal.message}; {KNOWN}"])
+        warn(module, [existing_problem(refusal)])
         return result
 
 
@@ -161,7 +161,7 @@ def manage(
         )
         warnings = list(outcome.warnings)
         if outcome.row:
-            warnings += summary([(wanted, wanted, outcome.row)], client.schema)
+            warnings += advice_for(str(wanted), wanted, client.schema, outcome.row)
             if not outcome.before:
                 warnings += spaces(wanted)
     if expected:

@@ -17,6 +17,7 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._base.diagnostic import Diagnostic
 from .._base.errors import ConnectFailed, InvalidValue, OvsdbError
 from .._base.ovsdb.client import Client
 from .._manage.repository.parsed import ParsedDocument
@@ -31,7 +32,8 @@ from .._manage.topology.ownership.journal import Journal
 from .._manage.topology.planner.plan import TreePlan
 from .document_file import read
 from .match_options import checked_matches
-from .module import BACKUP_DIR, northbound, southbound, warn
+from .module import BACKUP_DIR, northbound, southbound
+from .warning_module import warn
 
 _GUARDS = ("digest", "site", "prune_limit", "only_own", "protect_running")  # an empty variable must not turn them off
 
@@ -103,8 +105,10 @@ def allowed_interruptions(params: dict[str, Any]) -> Optional[list[str]]:
     return list(params["allow_interruptions"] or ()) if params["protect_running"] else None
 
 
-def _interruption_warnings(record: Record) -> list[str]:
-    return ["\n".join(interruption_lines(record.interruptions))] if record.interruptions else []
+def _interruption_warnings(record: Record) -> list[Diagnostic]:
+    if not record.interruptions:
+        return []
+    return [Diagnostic("interruption", "", "\n".join(interruption_lines(record.interruptions)))]
 
 
 def _refuse_empty_guards(module: AnsibleModule) -> None:

@@ -13,13 +13,15 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._base.diagnostic import Diagnostic
 from .._base.errors import ConnectFailed
 from .._manage.network.allocation.chassis import ChassisNetworks, read_chassis
 from .._manage.network.apply import Guards, apply_network
 from .._manage.network.definition.model import DesiredNetwork
 from .._manage.network.definition.parse import KEYS, read_network
 from .manage_document import apply_options, how_to_undo, journal_of_site, recorded, result_of
-from .module import northbound, southbound, warn
+from .module import northbound, southbound
+from .warning_module import warn
 
 
 def manage_network(module: AnsibleModule) -> dict[str, Any]:
@@ -43,10 +45,20 @@ def manage_network(module: AnsibleModule) -> dict[str, Any]:
         applied = apply_network(client, network, chassis, guards, **apply_options(module, record))
     warn(module, applied.warnings)
     if applied.losses:
-        # Ansible shows a text only once, so a play that checks the change first does not repeat the losses.
-        warn(module, [applied.losses])
+        # Ansible shows a warning only once, so a play that checks the change first does not repeat the losses.
+        warn(module, applied.losses)
         if record.backup_file:
-            warn(module, [f"network {network.name}: the task has written a backup. {how_to_undo(record)}"])
+            warn(
+                module,
+                [
+                    Diagnostic(
+                        "backup_written",
+                        f"network {network.name}",
+                        "the task has written a backup.",
+                        how_to_undo(record),
+                    )
+                ],
+            )
     return {**result_of(module, applied.outcome, record, f"network {network.name}"), **applied.results}
 
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What modules share: options, database clients, results and warnings.
+"""The options and the database clients that modules share.
 
 Private to the northbound.ovn collection. No other package of module_utils imports Ansible.
 """
@@ -17,13 +17,14 @@ from typing import Any
 from ansible.module_utils import basic
 from ansible.module_utils.basic import AnsibleModule, env_fallback, missing_required_lib
 
-from .._base.errors import InvalidValue, printable
+from .._base.errors import InvalidValue
 from .._base.ovsdb.client import Client
 from .._base.ovsdb.connection import Tls
-from .._manage.topology.document.repeated_keys import RepeatedKey, json_load
+from .._base.repeated_keys import RepeatedKey, json_load
 from .key_options import KeyPathModule
 from .outcome import TOO_DEEP, missing_library
 from .time_limit import limit_work
+from .warning_module import WarningModule
 
 NORTHBOUND = "OVN_Northbound"
 SOUTHBOUND = "OVN_Southbound"
@@ -46,6 +47,8 @@ TLS_SPEC: dict[str, Any] = {
     "certificate": {"type": "path", "fallback": (env_fallback, ["OVN_CERTIFICATE"])},
     "ca_cert": {"type": "path", "fallback": (env_fallback, ["OVN_CA_CERT"])},
     "timeout": {"type": "int", "default": 30},
+    # in all modules of an action group, so that module_defaults can set it
+    "accept_warnings": {"type": "list", "elements": "raw"},
 }
 
 
@@ -176,7 +179,7 @@ def traced_northbound(params: dict[str, Any]) -> Client | None:
     return Client(NORTHBOUND, params["nb_remotes"], tls(params), params["timeout"], params["leader_only"])
 
 
-class _Module(KeyPathModule):
+class _Module(WarningModule, KeyPathModule):
     """A module that keeps the documents that are given as JSON text, which ansible-core converts to dictionaries."""
 
     def __init__(self, spell_out: Callable[[dict[str, Any]], None] | None, **kwargs: Any) -> None:
@@ -193,6 +196,17 @@ class _Module(KeyPathModule):
             for name in ("document", "with", "base_document")
             if isinstance(self.params.get(name), str)
         }
+
+    def read_accepted_warnings(self) -> None:
+        """Read `accept_warnings`, and fail if an entry is wrong."""
+        if not self.params.get("accept_warnings"):
+            return
+        from .._base.acceptance import Acceptance
+
+        try:
+            self.is_accepted = Acceptance(self.params["accept_warnings"], "accept_warnings").covers
+        except InvalidValue as e:
+            self.fail_json(msg=e.message, failure=e.failure())
 
     def refuse_repeated_keys(self) -> None:
         """Fail if the conversion of a document has lost a value."""
@@ -225,6 +239,7 @@ def start(
         basic._ANSIBLE_ARGS = b'{"ANSIBLE_MODULE_ARGS": {}}'  # ansible-core would fail again with the same options
         AnsibleModule(argument_spec={}).fail_json(msg=TOO_DEEP)
     module.refuse_repeated_keys()
+    module.read_accepted_warnings()
     if argument_spec.get("timeout") is TLS_SPEC["timeout"]:
         limit_work(module.params["timeout"])
     require(module, libraries)
@@ -269,9 +284,3 @@ def _fail_for_wrong_type(argument_spec: dict[str, Any], error: Exception) -> Non
         KeyPathModule(argument_spec=plain, supports_check_mode=True)
     raw = {name: {"type": "raw", "no_log": option.get("no_log", False)} for name, option in argument_spec.items()}
     KeyPathModule(argument_spec=raw, supports_check_mode=True).fail_json(msg=f"an option has the wrong type: {error}")
-
-
-def warn(module: AnsibleModule, warnings: Iterable[str]) -> None:
-    """Show warnings to the user."""
-    for text in warnings:
-        module.warn(printable(text))

@@ -13,7 +13,7 @@ from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 
-from .._base.errors import INSTALL_LIBRARIES, OvsdbError, Timeout, printable
+from .._base.errors import INSTALL_LIBRARIES, OvsdbError, Timeout
 from .time_limit import WorkTooLong, limit_work
 
 TOO_DEEP = "an option has too many dictionaries or lists inside each other; check its value"
@@ -31,8 +31,8 @@ def guarded(module: AnsibleModule, work: Callable[[], dict[str, Any]]) -> None:
     except RecursionError:
         module.fail_json(msg=TOO_DEEP)
     except OvsdbError as e:
-        for text in e.warnings:
-            module.warn(printable(text))
+        if e.warnings:  # only in a `WarningModule`, which small modules do not import
+            module.diagnostics += e.warnings
         module.fail_json(msg=e.message, failure=e.failure(), **e.results)
     except (NameError, ImportError) as e:  # the files that use this library load without it
         if "netaddr" not in str(e):

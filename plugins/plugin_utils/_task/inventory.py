@@ -13,6 +13,7 @@ from typing import Any
 from ansible.errors import AnsibleParserError
 from ansible.inventory.group import to_safe_group_name
 from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._base.key_text import may_be_password
 from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import (
@@ -58,10 +59,10 @@ class RowInventory(BaseInventoryPlugin, Constructable, Cacheable):
             if problem:
                 problems.append(f"{name!r}: {problem}.")
         if problems:
-            lines = [f"{path}:", *problems[:SHOWN]]
+            lines = problems[:SHOWN]
             if len(problems) > SHOWN:
                 lines.append(f"The same holds for {len(problems) - SHOWN} more.")
-            self.display.warning("\n".join(lines))
+            self.display.warning(Diagnostic("inventory_host_problem", path, "\n".join(lines)).line)
 
     def host(self, row: Row) -> str:
         """Return the name of the host."""

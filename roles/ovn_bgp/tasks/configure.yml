@@ -3,6 +3,7 @@
   northbound.ovn.logical_router:
     name: "{{ item.name }}"
     options: "{{ item.options }}"
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   module_defaults:
     northbound.ovn.logical_router: "{{ __ovn_names_northbound }}"
   loop: "{{ __ovn_bgp_plan.routers }}"

@@ -8,9 +8,11 @@
   failed_when: not __ovn_bgp_state.running
 
 - name: Show neighbors without a session
-  ansible.builtin.debug:
-    msg: >-
-      {{ item.neighbor }}: no session yet{{ ' (' ~ item.reason ~ ')' if item.reason }}. Configure the neighbor; northbound.ovn.health shows the sessions.
+  northbound.ovn.answer:
+    lines:
+      - >-
+        {{ inventory_hostname }}:
+        {{ item.neighbor }}: no session yet{{ ' (' ~ item.reason ~ ')' if item.reason }}. Configure the neighbor; northbound.ovn.health shows the sessions.
   loop: "{{ __ovn_bgp_state.sessions | rejectattr('established') }}"
   loop_control:
     label: "{{ item.neighbor }}"

@@ -9,6 +9,7 @@
       northbound.ovn.chassis:
         external_ids:
           ovn-cleanup-on-exit: null
+        accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
       register: __ovn_controller_before
 
     # A stopped chassis is still registered, and only ovn-controller itself may remove its rows.
@@ -47,6 +48,7 @@
       northbound.ovn.chassis:
         state: absent
         bridges: "{{ __ovn_controller_plan.own_bridges }}"
+        accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
 
     - name: Turn off the hardware offload that the role has turned on
       ansible.builtin.include_tasks: offload.yml

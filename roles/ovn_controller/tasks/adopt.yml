@@ -17,6 +17,7 @@
       module_defaults:
         northbound.ovn.chassis:
           db: unix:{{ __ovn_controller_adopted.OLD_RUN }}/db.sock
+          accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
 
     - name: Replace Open vSwitch and ovn-controller, and keep their flows
       ansible.builtin.command: # the script module would mix errors into the standard output

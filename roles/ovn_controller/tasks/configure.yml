@@ -18,17 +18,20 @@
 
 - name: Configure ovn-controller and its bridges
   northbound.ovn.chassis:
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   module_defaults:
     northbound.ovn.chassis: "{{ __ovn_controller_found.options }}"
   register: __ovn_controller_configured
   when: not __ovn_controller_fresh
 
 - name: Show settings of other programs
-  ansible.builtin.debug:
-    msg: >-
-      {{ item.key }}: keeps {{ item.value | join(',') }}, since the role has no record of adding it. If no other program needs it, remove it:
-      ovs-vsctl set Open_vSwitch . 'external_ids:{{ item.key }}="{{
-        __ovn_controller_configured.row.external_ids[item.key].split(',') | difference(item.value) | join(',') }}"'
+  northbound.ovn.answer:
+    lines:
+      - >-
+        {{ inventory_hostname }}:
+        {{ item.key }}: keeps {{ item.value | join(',') }}, since the role has no record of adding it. If no other program needs it, remove it:
+        ovs-vsctl set Open_vSwitch . 'external_ids:{{ item.key }}="{{
+          __ovn_controller_configured.row.external_ids[item.key].split(',') | difference(item.value) | join(',') }}"'
   loop: "{{ __ovn_controller_configured.others | default({}) | dict2items }}"
   loop_control:
     label: "{{ item.key }}"

@@ -14,6 +14,7 @@
     table: Open_vSwitch
     columns:
       other_config: "{{ __ovn_controller_plan.dpdk }}"
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   register: __ovn_controller_dpdk
 
 - name: Start Open vSwitch with DPDK

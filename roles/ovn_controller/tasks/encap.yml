@@ -7,6 +7,7 @@
 
 - name: Read the chassis configuration
   northbound.ovn.chassis:
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   register: __ovn_controller_now
 
 - name: Read the interfaces of workloads

@@ -3,6 +3,7 @@
 # then computes new ones, unless ovn-ofctrl-wait-before-clear delays the removal.
 - name: Read the chassis configuration
   northbound.ovn.chassis:
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   register: __ovn_controller_keys
 
 - name: Keep the flows during the restart of ovn-controller
@@ -25,6 +26,7 @@
     - name: Delay the removal of old flows until new ones are computed
       northbound.ovn.chassis:
         ofctrl_wait_before_clear: "{{ [1000, 2 * __ovn_controller_took | int, __ovn_controller_waits | int] | max }}"
+        accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
       vars:
         __ovn_controller_took: "{{ __ovn_controller_computing.stdout | regex_search('Maximum: ([0-9]+)', '\\1') | default([0], true) | first }}"
         __ovn_controller_waits: "{{ __ovn_controller_keys.row.external_ids['ovn-ofctrl-wait-before-clear'] | default(0) }}"

@@ -20,6 +20,7 @@
         table: Open_vSwitch
         columns:
           other_config: "{{ __ovn_controller_offload.other_config }}"
+        accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
       when: __ovn_controller_offload.other_config | length > 0
 
     # A reload saves the OpenFlow flows and restores them. One host at a time, since new connections wait meanwhile. A new chassis has none.
@@ -42,4 +43,5 @@
         table: Open_vSwitch
         columns:
           other_config: {"northbound.ovn:offload-restart": null}
+        accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
       when: __ovn_controller_offload.restart

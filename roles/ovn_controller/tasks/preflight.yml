@@ -6,12 +6,6 @@
     given: {role: ovn_controller}
     refusal: The chassis was not changed.
 
-- name: Check the access of a chassis outside ovn_chassis
-  ansible.builtin.include_tasks:
-    file: outside_group.yml
-    apply: {tags: [always]}
-  when: ovn_controller_state == 'present' and 'ovn_chassis' not in group_names
-
 - name: Compare the chassis with its settings
   northbound.ovn.deployment_info:
     settings: "{{ __ovn_controller_settings | combine(__ovn_controller_offload_settings) }}"
@@ -22,10 +16,15 @@
     private_key: "{{ ovn_controller_tls_private_key if ovn_controller_tls | bool else omit }}"
     certificate: "{{ ovn_controller_tls_certificate if ovn_controller_tls | bool else omit }}"
     ca_cert: "{{ ovn_controller_tls_ca_cert if ovn_controller_tls | bool else omit }}"
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   register: __ovn_controller_found
 
-- name: Check that nothing uses the drivers that will be removed
+- name: Check a chassis that is outside ovn_chassis, or loses drivers
   ansible.builtin.include_tasks:
-    file: drivers_in_use.yml
+    file: "{{ __ovn_controller_check }}"
     apply: {tags: [always]}
-  when: ovn_controller_state == 'present' and __ovn_controller_removed_drivers | length > 0
+  loop: >-
+    {{ ([] if 'ovn_chassis' in group_names else ['outside_group.yml']) + (['drivers_in_use.yml'] if __ovn_controller_removed_drivers else [])
+       if ovn_controller_state == 'present' else [] }}
+  loop_control:
+    loop_var: __ovn_controller_check

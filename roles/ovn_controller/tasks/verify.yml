@@ -59,17 +59,20 @@
 
 # The cause may be a cable, or a firewall of the administrator, so it does not stop the deployment.
 - name: Show physical networks without a working uplink
-  ansible.builtin.debug:
-    msg: "{{ item.text }} {{ item.seen }} {{ item.remedy }}"
+  northbound.ovn.answer:
+    lines:
+      - "{{ inventory_hostname }}: {{ item.text }} {{ item.seen }} {{ item.remedy }}"
   loop: "{{ __ovn_controller_info.findings | default([]) | selectattr('network') }}"
   loop_control:
     label: "{{ item.network }}"
 
 # The playbook health reports the smallest value of all chassis.
 - name: Show the largest MTU of workloads
-  ansible.builtin.debug:
-    msg: >-
-      Workloads can have an MTU of up to {{ __ovn_controller_info.chassis.mtu.workloads }}: the underlay has
-      {{ __ovn_controller_info.chassis.mtu.underlay }}, and the encapsulation adds {{ __ovn_controller_info.chassis.mtu.encapsulation }} bytes.
+  northbound.ovn.answer:
+    lines:
+      - >-
+        {{ inventory_hostname }}:
+        Workloads can have an MTU of up to {{ __ovn_controller_info.chassis.mtu.workloads }}: the underlay has
+        {{ __ovn_controller_info.chassis.mtu.underlay }}, and the encapsulation adds {{ __ovn_controller_info.chassis.mtu.encapsulation }} bytes.
   run_once: true
   when: __ovn_controller_info.chassis.mtu | default(none) is not none

@@ -18,10 +18,12 @@
   register: __ovn_daemon_found
 
 - name: Show settings that take effect when a daemon restarts
-  ansible.builtin.debug:
-    msg: >-
-      {{ item.key }} runs with {{ item.value.running | join(' ') or 'its defaults' }}. {{ item.value.configured | join(' ') or 'The defaults' }} will take
-      effect when it restarts. For databases and ovn-northd, northbound.ovn.rolling_restart restarts one host at a time.
+  northbound.ovn.answer:
+    lines:
+      - >-
+        {{ inventory_hostname }}:
+        {{ item.key }} runs with {{ item.value.running | join(' ') or 'its defaults' }}. {{ item.value.configured | join(' ') or 'The defaults' }} will take
+        effect when it restarts. For databases and ovn-northd, northbound.ovn.rolling_restart restarts one host at a time.
   loop: "{{ __ovn_daemon_found.waiting | dict2items | rejectattr('key', 'in', __ovn_daemon_started.outdated) }}"
   loop_control:
     label: "{{ item.key }}"

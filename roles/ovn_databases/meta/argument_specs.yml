@@ -112,3 +112,4 @@ argument_specs:
       ovn_openvswitch_release: {type: str, description: "Shared variable. Open vSwitch release in Enterprise Linux package names."}
       ovn_firewall_refuse: {type: str, description: "Which hosts the port filter blocks. See the C(ovn_firewall) role."}
       ovn_firewall_clients: {type: list, elements: str, description: "Addresses and networks that the port filter admits. See the C(ovn_firewall) role."}
+      ovn_accept_warnings: {type: raw, description: "Shared variable. The warnings to accept, as listed in C(docs/reference/warnings.md)."}

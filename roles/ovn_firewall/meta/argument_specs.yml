@@ -44,3 +44,4 @@ argument_specs:
       ovn_ipsec: {type: bool, description: "Shared variable. Whether the tunnels are encrypted."}
       ovn_manage_firewall: {type: bool, description: "Shared variable. Whether to open OVN's ports in firewalld or ufw. Defaults to V(false)."}
       ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}
+      ovn_accept_warnings: {type: raw, description: "Shared variable. The warnings to accept, as listed in C(docs/reference/warnings.md)."}

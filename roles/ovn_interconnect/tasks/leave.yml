@@ -3,6 +3,7 @@
 - name: Withdraw the routes of this site, and those of other sites
   northbound.ovn.nb_global:
     options: {ic-route-adv: false, ic-route-learn: false}
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   run_once: true
 
 - name: Read the transit switches, and wait until the learned routes are gone
@@ -22,6 +23,7 @@
   northbound.ovn.logical_switch_port:
     name: "{{ item }}"
     state: absent
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   loop: >-
     {{ __ovn_interconnect_site.tables.Logical_Switch | selectattr('other_config.interconn-ts', 'defined') | map(attribute='ports') | flatten
        | difference(__ovn_interconnect_site.tables.Logical_Switch_Port | map(attribute='name')) }}
@@ -32,6 +34,7 @@
 - name: Remove the name of the site
   northbound.ovn.nb_global:
     name: ""
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   run_once: true
 
 - name: Wait until the interconnection has no row of this site
@@ -63,6 +66,7 @@
     where: {name: "{{ item }}"}
     state: absent
     overrule_daemons: true # ovn-ic, which created them, is stopped
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   loop: "{{ __ovn_interconnect_switches }}"
   loop_control: *label
   run_once: true
@@ -80,6 +84,7 @@
     where: {name: "{{ item }}"}
     state: absent
     overrule_daemons: true # ovn-ic, which created them, is stopped
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   loop: "{{ __ovn_interconnect_chassis.chassis | selectattr('is_remote') | map(attribute='name') }}"
   loop_control: *label
   run_once: true

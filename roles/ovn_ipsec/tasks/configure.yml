@@ -23,3 +23,4 @@
     table: Open_vSwitch
     columns:
       other_config: "{{ __ovn_ipsec_files }}"
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"

@@ -5,6 +5,7 @@
     ipsec: "{{ ovn_ipsec | bool }}"
     # In UDP, which firewalls and load balancing in the underlay handle like other traffic. OVN 22.03 and Open vSwitch 2.17 ignore the option.
     options: "{{ {'ipsec_forceencaps': true} if ovn_ipsec | bool else omit }}"
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   module_defaults:
     northbound.ovn.nb_global: "{{ __ovn_names_northbound }}"
   loop: "{{ __ovn_ipsec_writers if __ovn_ipsec_unprepared | length == 0 and not __ovn_ipsec_fresh else [] }}"

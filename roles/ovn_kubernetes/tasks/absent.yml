@@ -27,6 +27,7 @@
     private_key: "{{ __ovn_names_identity.private_key | default(omit) }}"
     certificate: "{{ __ovn_names_identity.certificate | default(omit) }}"
     ca_cert: "{{ __ovn_names_identity.ca_cert | default(omit) }}"
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   # Only if no controller is left, which would create them again, with other addresses for the pods that are starting.
   when:
     - inventory_hostname == groups['ovn_central'] | first

@@ -60,3 +60,4 @@ argument_specs:
       ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}
       ovn_release: {type: str, description: "Shared variable. OVN release in Enterprise Linux package names."}
       ovn_openvswitch_release: {type: str, description: "Shared variable. Open vSwitch release in Enterprise Linux package names."}
+      ovn_accept_warnings: {type: raw, description: "Shared variable. The warnings to accept, as listed in C(docs/reference/warnings.md)."}

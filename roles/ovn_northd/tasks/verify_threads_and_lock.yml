@@ -7,10 +7,12 @@
   when: ovn_northd_threads | int > 1
 
 - name: Show that ovn_northd_threads has no effect
-  ansible.builtin.debug:
-    msg: >-
-      ovn_northd_threads is {{ ovn_northd_threads }}, but this release of ovn-northd ignores it. To compute logical flows in parallel with OVN 22.03, run on
-      this host: ovn-nbctl --no-leader-only set NB_Global . options:use_parallel_build=true
+  northbound.ovn.answer:
+    lines:
+      - >-
+        {{ inventory_hostname }}:
+        ovn_northd_threads is {{ ovn_northd_threads }}, but this release of ovn-northd ignores it. To compute logical flows in parallel with OVN 22.03, run on
+        this host: ovn-nbctl --no-leader-only set NB_Global . options:use_parallel_build=true
   when:
     - ovn_northd_threads | int > 1
     - __ovn_northd_parallel.rc != 0

@@ -7,6 +7,7 @@
 - name: Check that a running chassis keeps its name
   northbound.ovn.chassis:
     system_id: "{{ ovn_pki_common_name }}"
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   check_mode: true
   register: __ovn_pki_chassis
   changed_when: false # it only reads

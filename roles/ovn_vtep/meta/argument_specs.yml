@@ -41,3 +41,4 @@ argument_specs:
       ovn_sb_remotes: {type: list, elements: str, description: "Shared variable. Southbound addresses for chassis."}
       ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}
       ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}
+      ovn_accept_warnings: {type: raw, description: "Shared variable. The warnings to accept, as listed in C(docs/reference/warnings.md)."}

@@ -154,11 +154,11 @@ def test_override_that_other_roles_do_not_follow_warns(directory):
         "shared name": play_of("ovn_controller", vars={"ovn_system_id": "node-8"}),
     }
     outputs = run_plays(directory, plays)
-    assert "ovn_databases_listen_addresses of h1 does not include 127.0.0.1" in outputs["databases"]
-    assert "ovn_relay_address of h1 does not include 127.0.0.1" in outputs["relay"]
-    assert "The chassis name of h1 is node-7" in outputs["chassis"]
+    assert "h1: ovn_databases_listen_addresses does not include 127.0.0.1" in outputs["databases"]
+    assert "h1: ovn_relay_address does not include 127.0.0.1" in outputs["relay"]
+    assert "h1: the chassis name is node-7" in outputs["chassis"]
     assert "does not include" not in outputs["both addresses"]
-    assert "The chassis name of" not in outputs["shared name"]
+    assert "[chassis_name_not_certified]" not in outputs["shared name"]
 
 
 @pytest.mark.parametrize(("datapath", "is_refused"), [("netdev", True), ("system", False)])

@@ -33,9 +33,7 @@ EXAMPLE = ROOT / "examples" / "repository"
 GUIDES = ROOT / "docs/guides"
 PAGES = ("topology-documents.md", "share-a-database.md", "review-and-roll-back.md")
 GUIDE = "".join((GUIDES / page).read_text() for page in PAGES)
-EXPECTED = re.compile(
-    r"\[WARNING\]: (workloads: OVN 23\.03\.\d does not answer DNS queries with EDNS|network \w+: the task )"
-)
+EXPECTED = re.compile(r"\[WARNING\]: (?:(?!\[WARNING).)*?\[(dns_without_edns|network_loss)\]", re.DOTALL)
 
 
 class Repository:
@@ -337,14 +335,18 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
 
 @pytest.mark.nightly
 def test_peers_in_one_run(repository: Repository) -> None:
-    """Only a network that is applied without its peer warns that it waits."""
+    """Only a network that is applied without its peer warns that it waits, unless that is accepted."""
     repository.variables |= {"ovn_owners": ["east", "west"], "ovn_expectations": []}
     cidrs = {"east": "10.8.0.0/24", "west": "10.9.0.0/24"}
     for name, peer in (("east", "west"), ("west", "east")):
         (repository.path / "documents" / name).mkdir()
         peers = {peer: {"cidr": cidrs[peer]}}
         repository.add(name, {"name": name, "subnets": {"main": {"cidr": cidrs[name]}}, "peers": peers})
-    repository.play("apply", "--check", ovn_owner="east", warns="peers.west: waits for west")
+    repository.play("apply", "--check", ovn_owner="east", warns="east: peers.west: waits for west")
+    accepted = [{"code": "peer_not_consented", "object": "east"}, "dns_without_edns"]
+    repository.play("apply", "--check", ovn_owner="east", ovn_accept_warnings=accepted)
+    assert "1 accepted warning: peer_not_consented" in repository.answer
+    repository.play("apply", ovn_accept_warnings="peer_not_consent", fails="did you mean peer_not_consented?")
     assert "waits for" not in repository.play("apply")
     assert {"east-to-peer:west", "west-to-peer:east"} <= repository.names("Logical_Router_Port")
 

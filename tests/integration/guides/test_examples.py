@@ -30,7 +30,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import (
     schemas,
     suites,
 )
-from ansible_collections.northbound.ovn.tests.support.runner import INCOMPLETE, REMOVED, run_module
+from ansible_collections.northbound.ovn.tests.support.runner import INCOMPLETE, REMOVALS, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, nbctl, ovn_trace
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
@@ -155,16 +155,9 @@ def _play(
     recap = dict(re.findall(r"^(\w+) +: .*failed=(\d+)", done.stdout, re.MULTILINE))
     assert recap == dict.fromkeys(tasks, "0"), output
     assert done.returncode == 0, output
-    expected = (
-        *INCOMPLETE,
-        REMOVED,
-        "the task removes workloads",
-        "the task has written a backup",
-        "waits for hub",
-        "ovn-controller crashes if the removed variables are created again",
-    )
+    expected = (*INCOMPLETE, *REMOVALS, "peer_not_consented", "template_variables_removed")
     warnings = [
-        line for line in output.splitlines() if "WARNING" in line and not any(words in line for words in expected)
+        line for line in output.splitlines() if "WARNING" in line and not any(f"[{code}]" in line for code in expected)
     ]
     assert not warnings
     assert "DEPRECAT" not in output

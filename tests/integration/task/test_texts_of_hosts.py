@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import importlib
 import json
-import re
 from pathlib import Path
 
 import pytest
@@ -138,10 +137,5 @@ def test_messages_of_modules() -> None:
     assert OvsdbError("port a\x1b[2K\r: not found\tin\nweb").message == "port a\ufffd[2K\ufffd: not found\tin\nweb"
     assert str(InvalidPolicy("Service a\x1b[2K")) == "Service a\ufffd[2K"
     notices = Notices()
-    notices.add("without an address", "Service a\x1b[2K")
-    assert notices.texts() == ["without an address: Service a\ufffd[2K"]
-    for path in (ROOT / "plugins").rglob("*.py"):
-        for warning in re.findall(r"\.warn\((.*)\)", path.read_text()):
-            assert warning.startswith("printable(") or warning.endswith(".message"), (
-                f"{path}: print {warning} with _module.warn"
-            )
+    notices.add("input_without_effect", "without an address", "Service a\x1b[2K")
+    assert [warning.text for warning in notices.warnings()] == ["without an address: Service a\ufffd[2K."]

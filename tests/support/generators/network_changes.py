@@ -10,7 +10,7 @@ from collections import Counter
 from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.network_databases import DUAL_UPLINK
-from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import REMOVALS, run_module, warning_codes
 
 STEPS = 25
 # The ranges are small, so that the first choice is often taken.
@@ -80,9 +80,8 @@ def live(remotes: dict[str, Any], name: str, seed: int) -> tuple[dict[str, Any],
     for step in range(STEPS):
         renamed = change(network, chance, f"{name}{step}")
         result = run_module("network", {**remotes, **network}, warnings=True)
-        warnings = [text for text in warning_texts(result) if not LOSSES.match(text)]
-        warnings = [text for text in warnings if "allow rules see its backends" not in text]  # true of random backends
-        assert not warnings or (step == 0 and all("shares its physical network" in text for text in warnings)), warnings
+        codes = set(warning_codes(result)) - {*REMOVALS, "load_balancer_not_allowed"}  # true of random backends
+        assert not codes or (step == 0 and codes == {"physical_network_shared"}), result["diagnostics"]
         after = flat(result["addresses"])
         for (kind, entry), words in after.items():
             assert kind == "subnets" or before.get((kind, renamed.get(entry, entry)), words) == words, (

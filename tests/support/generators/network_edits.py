@@ -130,8 +130,15 @@ PeerKeys:
 class Edit(NamedTuple):
     """A definition that differs from `RUNNING` in one key, and in those that this key needs."""
 
-    title: str
+    section: str
+    key: str
+    number: int
     definition: dict[str, Any]
+
+    @property
+    def title(self) -> str:
+        """Its name in the IDs of tests."""
+        return f"{self.section}.{self.key}-{self.number}"
 
 
 def edits() -> Iterator[Edit]:
@@ -140,7 +147,7 @@ def edits() -> Iterator[Edit]:
         for name, key in section.by_name.items():
             changes = _EDITS.get(section.__name__, {}).get(name, [{name: yaml.safe_load(key.example)}])
             for number, change in enumerate(changes):
-                yield Edit(f"{section.__name__}.{name}-{number}", _edited(PATHS[section], change))
+                yield Edit(section.__name__, name, number, _edited(PATHS[section], change))
 
 
 def _edited(path: tuple[str, ...], change: dict[str, Any]) -> dict[str, Any]:

@@ -161,4 +161,4 @@ def _imported_tasks(role: str, file: str) -> Iterator[dict[str, Any]]:
 def test_role_works_for_some_hosts_of_a_play(defaults) -> None:
     """With `when` on a role, Ansible skips an imported run_once task for all hosts if it skips the first host."""
     tasks = _imported_tasks(defaults.parent.name, "main.yml")
-    assert [task["name"] for task in tasks if task.get("run_once") and "ansible.builtin.debug" not in task] == []
+    assert [task["name"] for task in tasks if task.get("run_once") and "northbound.ovn.answer" not in task] == []

@@ -128,6 +128,7 @@ ROLES = {name for path in ROOT.glob("roles/*/[tv]a*/*.yml") for name in _names(l
 # role ovn_daemon.
 INVENTORY = {name for path in ROOT.glob("roles/*/defaults/main.yml") for name in load_yaml(path.read_text())}
 INVENTORY |= {row[0].strip("`") for row in _table("docs/guides/deploy.md", "Shared variables")} | {
+    "ovn_accept_warnings",  # docs/reference/warnings.md
     "ovn_controller_encap",
     "ovn_daemon",
     "ovn_scratch_environment",  # a fact of the ovn_scratch role

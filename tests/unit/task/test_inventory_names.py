@@ -52,13 +52,13 @@ def test_groups_that_stop_no_run() -> None:
     """A site may work without them."""
     found = inventory_names({**SITE, "ovn_client": ["x"], "ovn_chasis": ["h2"], "ovn_chassi": ["h1"]}, [])
     assert found["refusals"] == []
-    assert [warning.split(":")[0] for warning in found["warnings"]] == ["Group ovn_chasis", "Group ovn_client"]
+    assert [warning.object for warning in found["warnings"]] == ["Group ovn_chasis", "Group ovn_client"]
 
 
 def test_variables() -> None:
     own = ["ovn_color", "ovn_site", "ovn_rack", "ovn_networks", "ovn_dns_servers", "ovn_vlan"]
     found = inventory_names(SITE, ["ovn_controler_gateway", "ovn_adress", "ovn_address", *own])
-    assert [re.sub(": .*mean", " ->", warning) for warning in found["warnings"]] == [
+    assert [re.sub(": .*mean", " ->", warning.text) for warning in found["warnings"]] == [
         "Variable ovn_adress -> ovn_address?",
         "Variable ovn_controler_gateway -> ovn_controller_gateway?",
     ]

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Conflict
 from ..._base.ovsdb.client import map_mutations
 from ..ovs.controller_status import RESTORE_WAIT, RESTORE_WAIT_MARK
@@ -197,7 +198,7 @@ def _refuse_new_system_id(keys: Keys, current: Mapping[str, str]) -> None:
         )
 
 
-def warnings(params: Mapping[str, Any], after: Mapping[str, str], running: str) -> list[str]:
+def warnings(params: Mapping[str, Any], after: Mapping[str, str], running: str) -> list[Diagnostic]:
     """Return warnings about values that are valid but have no effect.
 
     :param after: all external_ids after the change.
@@ -218,33 +219,37 @@ def warnings(params: Mapping[str, Any], after: Mapping[str, str], running: str) 
     return messages
 
 
-def _unknown_key_warning(name: str) -> str:
-    message = f"external_ids: ovn-controller does not read a key {name}"
+def _unknown_key_warning(name: str) -> Diagnostic:
     similar = difflib.get_close_matches(name, model.BY_KEY, 1, 0.8)
-    if similar:
-        message += f"; did you mean {similar[0]}?"
-    return message
+    remedy = f"did you mean {similar[0]}?" if similar else ""
+    return Diagnostic("unknown_key", "external_ids", f"ovn-controller does not read a key {name}", remedy)
 
 
-def _encap_warnings(keys: Keys, after: Mapping[str, str], running: str) -> Iterator[str]:
+def _encap_warnings(keys: Keys, after: Mapping[str, str], running: str) -> Iterator[Diagnostic]:
     default = after.get("ovn-encap-ip-default")
     if default and default not in _items(after.get("ovn-encap-ip")):
-        yield (
-            f"encap_ip_default: {default} is not in encap_ips ({after.get('ovn-encap-ip', 'none')}); "
-            "ovn-controller ignores it"
+        yield Diagnostic(
+            "option_without_effect",
+            "encap_ip_default",
+            f"{default} is not in encap_ips ({after.get('ovn-encap-ip', 'none')}); ovn-controller ignores it",
         )
     if ("ovn-encap-type" in after) != ("ovn-encap-ip" in after):
         missing = "encap_ips" if "ovn-encap-type" in after else "encap_types"
-        yield f"{missing}: not set; ovn-controller registers the chassis only if encap_types and encap_ips are both set"
+        yield Diagnostic(
+            "encap_incomplete",
+            missing,
+            "not set; ovn-controller registers the chassis only if encap_types and encap_ips are both set",
+        )
     wants_stt = "stt" in _items(keys.get("ovn-encap-type"))
     if wants_stt and running and model.release(running) > model.release(model.STT_UNTIL):
-        yield (
-            f"encap_types: OVN {running} does not support stt, which was removed after {model.STT_UNTIL}; "
-            "ovn-controller ignores it"
+        yield Diagnostic(
+            "value_needs_other_release",
+            "encap_types",
+            f"OVN {running} does not support stt, which was removed after {model.STT_UNTIL}; ovn-controller ignores it",
         )
 
 
-def overrides(keys: Keys, after: Mapping[str, str]) -> list[str]:
+def overrides(keys: Keys, after: Mapping[str, str]) -> list[Diagnostic]:
     """Return warnings about keys `KEY-SYSTEM_ID` that the options do not name, and that contradict them."""
     chassis = after.get("system-id", "")
     messages = []
@@ -255,17 +260,31 @@ def overrides(keys: Keys, after: Mapping[str, str]) -> list[str]:
         name = f"{key.key}-{chassis}"
         if name in after and name not in keys and not key.same(text, after[name]):
             messages.append(
-                f"{key.option}: since OVN 23.03, {name}={after[name]} overrides this setting on {chassis}. "
-                "Name this key in external_ids: with null to remove it, or with its value to keep it."
+                Diagnostic(
+                    "chassis_key_overridden",
+                    key.option,
+                    f"since OVN 23.03, {name}={after[name]} overrides this setting on {chassis}.",
+                    "Name this key in external_ids: with null to remove it, or with its value to keep it.",
+                )
             )
     return messages
 
 
-def _release_warnings(key: model.ControllerKey, name: str, running: str) -> list[str]:
+def _release_warnings(key: model.ControllerKey, name: str, running: str) -> list[Diagnostic]:
     if key.read_by(running):
         return []
     if key.until and model.release(running) > model.release(key.until):
-        return [f"{key.option}: OVN {running} no longer reads {name}; the last release that did is {key.until}"]
+        return [
+            Diagnostic(
+                "value_needs_other_release",
+                key.option,
+                f"OVN {running} no longer reads {name}; the last release that did is {key.until}",
+            )
+        ]
     return [
-        f"{key.option}: OVN {running} does not read {name}; it requires OVN {key.since.replace(' ', ', ')} or later"
+        Diagnostic(
+            "value_needs_other_release",
+            key.option,
+            f"OVN {running} does not read {name}; it requires OVN {key.since.replace(' ', ', ')} or later",
+        )
     ]

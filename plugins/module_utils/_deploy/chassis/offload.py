@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..difference import Difference, DifferenceKind
 
 Settings = Mapping[str, Any]  # the variables of the role ovn_controller
@@ -98,12 +99,14 @@ def plan(settings: Settings, current: Mapping[str, str]) -> OffloadChange:
     return OffloadChange(changed, restart=RESTART in after, enabled=_policy_in_effect(after) is not None)
 
 
-def warnings(settings: Settings, change: OffloadChange) -> Iterator[str]:
+def warnings(settings: Settings, change: OffloadChange) -> Iterator[Diagnostic]:
     """Yield the variables that have no effect."""
     if settings.get("tc_policy") and settings.get("hardware_offload") is None and not change.enabled:
-        yield (
-            f"ovn_controller_tc_policy: {settings['tc_policy']} has no effect without hardware offload. "
-            "Set ovn_controller_hardware_offload: true."
+        yield Diagnostic(
+            "option_without_effect",
+            "ovn_controller_tc_policy",
+            f"{settings['tc_policy']} has no effect without hardware offload.",
+            "Set ovn_controller_hardware_offload: true.",
         )
 
 

@@ -11,6 +11,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from ..._base.diagnostic import Diagnostic
 from . import host_uplink
 from .physical_interfaces import Facts, InvalidMapping, fact, interface_names, is_linux_bridge, known_keys
 
@@ -194,13 +195,15 @@ def check(mappings: Sequence[Any], underlay: str) -> None:
             raise InvalidMapping(f"{name}: bridge: {bridge} also serves {other_user}. Name a bridge of its own.")
 
 
-def warnings(mappings: Sequence[Row]) -> Iterator[str]:
+def warnings(mappings: Sequence[Row]) -> Iterator[Diagnostic]:
     """Yield a warning for each bridge that can form a loop."""
     for mapping in mappings:
         if len(set(INTERFACES.names(mapping))) > 1 and not mapping.get("bond"):
-            yield (
-                f"ovn_controller_bridge_mappings: {mapping['network']}: {' and '.join(mapping['interfaces'])} form a "
-                "loop if they lead to the same network. Add bond: active-backup, or bond: lacp."
+            yield Diagnostic(
+                "uplink_loop",
+                f"ovn_controller_bridge_mappings: {mapping['network']}",
+                f"{' and '.join(mapping['interfaces'])} form a loop if they lead to the same network.",
+                "Add bond: active-backup, or bond: lacp.",
             )
 
 

@@ -9,6 +9,7 @@ import os
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Conflict, OvsdbError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
@@ -30,7 +31,7 @@ class ChassisComparison(NamedTuple):
 
     problems: list[str]
     differences: list[Difference]
-    warnings: list[str]
+    warnings: list[Diagnostic]
 
 
 def options(settings: Settings, plan: Mapping[str, Any]) -> dict[str, Any]:
@@ -62,7 +63,7 @@ def compare(
     """
     problems: list[str] = []
     differences: list[Difference] = []
-    warnings: list[str] = []
+    warnings: list[Diagnostic] = []
     version = running_version(run)
     try:
         with open_vswitch(params) as client:
@@ -76,7 +77,7 @@ def compare(
         for problem in examination.problems(state):
             differences.append(Difference(DifferenceKind.FAULT, "ovn-controller", problem))
         for fault in boot_deadlock.check(run, state.local):
-            warnings.append(f"{wanted['system_id']}: {fault.message}")
+            warnings.append(fault.diagnostic(wanted["system_id"]))
         warnings += controller_config.overrides(
             controller_options.desired(wanted, wanted["system_id"]), state.local.external_ids
         )

@@ -11,6 +11,7 @@ import shutil
 import time
 from collections.abc import Mapping
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.program.run import Run
 from . import files, record, systemd
 from .model import InstallationFailed, ListedFile
@@ -29,7 +30,7 @@ def new_content(file: ListedFile, contents: Mapping[str, str]) -> bytes:
 
 def apply_plan(
     run: Run, plan: InstallationPlan, scope: InstallationScope, contents: Mapping[str, str], directory: str, name: str
-) -> list[str]:
+) -> list[Diagnostic]:
     """Change the host, and return warnings.
 
     :param directory: that of the records.

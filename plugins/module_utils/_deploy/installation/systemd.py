@@ -12,6 +12,7 @@ import time
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.program.run import Run, run_checked
 from ..difference import Difference, DifferenceKind
 from .model import InstallationFailed, ListedUnit
@@ -137,7 +138,7 @@ def execute(run: Run, change: UnitChange) -> None:
             pass
 
 
-def check_started(run: Run, services: list[ListedUnit]) -> list[str]:
+def check_started(run: Run, services: list[ListedUnit]) -> list[Diagnostic]:
     """Check that the services still run: systemctl reports success when a program has begun. Return warnings.
 
     :raises InstallationFailed: one has ended, and does not wait for another program.
@@ -154,7 +155,7 @@ def check_started(run: Run, services: list[ListedUnit]) -> list[str]:
         is_retrying = not state.is_stopped
         if state.has_failed or (is_retrying and not service.may_retry):
             raise InstallationFailed(f"{service.name} has failed after its start", remedy=remedy, object=service.name)
-        warnings.append(f"{service.name} is not running after its start; {remedy}")
+        warnings.append(Diagnostic("service_not_running", service.name, "is not running after its start", remedy))
     return warnings
 
 

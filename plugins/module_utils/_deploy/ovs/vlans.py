@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._ovn.fault import Code, Fault, Stops
 
 Row = Mapping[str, Any]
@@ -43,11 +44,14 @@ class VlanDevice(NamedTuple):
         )
 
     @property
-    def warning(self) -> str:
-        """The text for a reader who does not know which VLANs OVN uses."""
-        return (
-            f'The physical network "{self.network}" cannot use VLAN {self.vlan}. '
-            f"{self.effect} Ignore this if OVN does not need it. {self.remedy}"
+    def warning(self) -> Diagnostic:
+        """The warning for a reader who does not know which VLANs OVN uses."""
+        return Diagnostic(
+            "vlan_used_by_host",
+            "",
+            f'The physical network "{self.network}" cannot use VLAN {self.vlan}. {self.effect} Ignore this if '
+            "OVN does not need it.",
+            self.remedy,
         )
 
 

@@ -12,6 +12,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import Callable
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.untrusted_files import read_text
 
 FILTER = ("ingress", "pref", "6642")  # the preference marks the filter
@@ -37,19 +38,21 @@ class IngressFilter:
         """Whether the device has the filter."""
         return "bytecode" in self._tc(["filter", "show", "dev", self._device, *FILTER])[1]
 
-    def add(self) -> str:
+    def add(self) -> Diagnostic | None:
         """Add the filter. If the host cannot filter, set sysctls instead, and return a warning."""
         # it may exist. Open vSwitch would delete the qdisc "ingress".
         self._tc(["qdisc", "add", "dev", self._device, "clsact"])
         status, _output, errors = self._tc(["filter", "replace", "dev", self._device, *FILTER, *DROP])
         if not status:
-            return ""
+            return None
         for path, value in self._missing_sysctls():
             with open(path, "w", encoding="utf-8") as setting:
                 setting.write(value)
-        return (
-            f"{self._device}: no ingress filter ({errors.strip()}), so only sysctls keep the packets of the workload "
-            "from this host; install tc and the kernel modules sch_ingress and cls_bpf"
+        return Diagnostic(
+            "no_ingress_filter",
+            self._device,
+            f"no ingress filter ({errors.strip()}), so only sysctls keep the packets of the workload from this host",
+            "install tc and the kernel modules sch_ingress and cls_bpf",
         )
 
     def remove(self) -> None:

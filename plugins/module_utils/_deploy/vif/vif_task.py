@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import NotFound, OvsdbError, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
@@ -72,7 +73,7 @@ class VifTask:
     run: Run
     params: Mapping[str, Any]
     check_mode: bool
-    show_warnings: Callable[[Iterable[str]], None]
+    show_warnings: Callable[[Iterable[Diagnostic]], None]
 
     def apply(self, vif: Vif, tls: Optional[Tls]) -> dict[str, Any]:
         """Bring the interface into the state of the options, and return the module's result."""
@@ -211,7 +212,7 @@ class VifTask:
             if not self.check_mode:
                 raise
             consequence = "The task fails unless an earlier one creates the port; the diff lacks its settings."
-            self.show_warnings([f"{missing.message}. {consequence}"])
+            self.show_warnings([Diagnostic("row_assumed", "", f"{missing.message}. {consequence}")])
             return self._plug(vif)
         result = self._plug(replace(vif, link=vif_port.complete(vif.link, port, vif.iface_id)))
         return self._with_resolver(vif, port, result)

@@ -18,6 +18,7 @@ from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from typing import IO, Any, NamedTuple
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.disk import create_private
 from ..._base.errors import InvalidValue
 from ..._base.untrusted_files import open_file
@@ -44,7 +45,7 @@ class TableOfContents(NamedTuple):
     """
 
     time: str
-    warnings: list[str]
+    warnings: list[Diagnostic]
 
 
 def read_contents(path: str, needed: Collection[str]) -> TableOfContents:
@@ -74,7 +75,13 @@ def read_health(path: str) -> dict[str, Any]:
 
 
 def _finding(finding: dict[str, Any]) -> dict[str, Any]:
-    return {"about": str(finding["about"]), "where": _list_of(str, finding["where"]), "text": str(finding["text"])}
+    code = {"code": str(finding["code"])} if "code" in finding else {}  # older archives have none
+    return {
+        **code,
+        "about": str(finding["about"]),
+        "where": _list_of(str, finding["where"]),
+        "text": str(finding["text"]),
+    }
 
 
 def _list_of(kind: type, value: Any) -> list[Any]:
@@ -83,7 +90,7 @@ def _list_of(kind: type, value: Any) -> list[Any]:
     return value
 
 
-def unpack_databases(path: str, directory: str) -> tuple[list[str], list[str]]:
+def unpack_databases(path: str, directory: str) -> tuple[list[str], list[Diagnostic]]:
     """Write the Northbound and the Southbound of an archive into a directory.
 
     Return their files, and warnings if they may have been outdated.
@@ -154,7 +161,11 @@ def _contents(path: str, archive: zipfile.ZipFile, size: int, needed: Collection
                 object=path,
             )
     notes = {entry["name"]: str(entry["note"]) for entry in contents["files"] if entry["name"] in DATABASES.values()}
-    warnings = [f"archive: {name}: {note:.500}" for name, note in notes.items() if OUTDATED in note]
+    warnings = [
+        Diagnostic("archive_outdated", f"archive: {name}", note[:500])
+        for name, note in notes.items()
+        if OUTDATED in note
+    ]
     return TableOfContents(f"{contents.get('time', 'an unknown time')!s:.20}", warnings)
 
 

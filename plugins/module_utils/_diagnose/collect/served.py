@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import InvalidValue, OvsdbError
 from ..._base.program.daemons import Daemons
 from ..._verify.copy.site import serve_files
 from .archive import unpack_databases
 
 
-def serve(daemons: Daemons, server: str, path: str) -> tuple[str, list[str]]:
+def serve(daemons: Daemons, server: str, path: str) -> tuple[str, list[Diagnostic]]:
     """Start a server with both databases, and return its remote and warnings.
 
     No ovn-northd runs, so the Southbound stays as it was.

@@ -9,8 +9,9 @@ import time
 from collections.abc import Callable
 from typing import Any, NamedTuple
 
+from ..._base.diagnostic import condensed
 from ..._base.ovsdb.client import Client, Select
-from ..._manage.address_conflicts.check import all_contradictions, summary
+from ..._manage.address_conflicts.check import all_contradictions
 from ..._manage.any_table.query import query
 from ..._ovn.network.generated import AUDIT_PRIORITY, auditing_networks
 from ..._ovn.southbound.chassis import chassis_info
@@ -75,7 +76,8 @@ def _provider_networks(northbound: Client, _southbound: Client) -> Result:
 
 def _address_conflicts(northbound: Client, _southbound: Client) -> Result:
     conflicts = all_contradictions(northbound)
-    return {"conflicts": len(conflicts), "summary": summary(conflicts).texts}
+    shown = condensed(conflict.diagnostic for conflict in conflicts)
+    return {"conflicts": len(conflicts), "summary": [diagnostic.to_result() for diagnostic in shown]}
 
 
 def _advertised_routes(_northbound: Client, southbound: Client) -> Result:

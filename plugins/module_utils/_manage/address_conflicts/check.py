@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple, Optional
 
-from ..._base.errors import FEW, few
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client
 from .model import (
@@ -26,16 +26,14 @@ from .router_rules import judge_router
 from .rows import BALANCER, DHCP, ROUTER, SWITCH, AddressRows, Table
 from .scope import ConflictScope, Uuids, scope_of, whole_site
 
-SEPARATE = 3  # the most findings of one kind that get a warning each
-
 
 class AddressWarnings(NamedTuple):
     """The warnings of a task about addresses.
 
-    :param next_hops: those that the texts name as unusable.
+    :param next_hops: those that the warnings name as unusable.
     """
 
-    texts: list[str]
+    warnings: list[Diagnostic]
     next_hops: set[str]
 
 
@@ -51,22 +49,22 @@ def contradictions(
     :param known: rows that were read before, to save time.
     """
     if client.database != "OVN_Northbound":
-        return summary([])
+        return _as_warnings([])
     rows = AddressRows(client, operations)
     if not rows.changes.tables and not listed:
-        return summary([])
+        return _as_warnings([])
     site = _model_of(rows, known)
     scope = scope_of(site, listed or {}, follow=listed is not None)
     conflicts = list(_judge(site, scope))
     if not conflicts:
-        return summary([])
+        return _as_warnings([])
 
     own_rows = _rows_of_task(rows, listed or {})
     not_caused = {conflict for conflict in conflicts if own_rows.isdisjoint(conflict.rows)}
     if not_caused and rows.changes.tables:
         before = _model_of(AddressRows(client), known)
         not_caused.intersection_update(_judge(before, scope))
-    return summary(set(conflicts) - not_caused)
+    return _as_warnings(set(conflicts) - not_caused)
 
 
 def _model_of(rows: AddressRows, known: Optional[Mapping[str, Table]]) -> AddressModel:
@@ -90,21 +88,10 @@ def all_contradictions(client: Client) -> list[AddressConflict]:
     return sorted(set(_judge(AddressModel(rows), whole_site(rows))))
 
 
-def summary(conflicts: Iterable[AddressConflict]) -> AddressWarnings:
-    """Return a warning for each conflict; one for all of a kind if there are many."""
-    kinds: dict[str, dict[str, AddressConflict]] = {}  # by kind and text
-    for conflict in sorted(conflicts):
-        kinds.setdefault(conflict.kind, {})[conflict.text] = conflict
-    warnings = AddressWarnings([], set())
-    for kind, by_text in kinds.items():
-        first, *others = by_text.values()
-        if len(by_text) <= SEPARATE:
-            warnings.texts.extend(by_text)
-        else:
-            labels = few(other.label for other in others)
-            warnings.texts.append(f"{first.text}. There are {len(others)} more {kind}: {labels}")
-        warnings.next_hops.update(named.next_hop for named in (first, *others[:FEW]) if named.next_hop)
-    return warnings
+def _as_warnings(conflicts: Iterable[AddressConflict]) -> AddressWarnings:
+    ordered = sorted(conflicts)
+    next_hops = {conflict.next_hop for conflict in ordered if conflict.next_hop}
+    return AddressWarnings([conflict.diagnostic for conflict in ordered], next_hops)
 
 
 def _judge(site: AddressModel, scope: ConflictScope) -> Iterator[AddressConflict]:

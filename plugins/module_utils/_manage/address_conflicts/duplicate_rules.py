@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import Union
 
 from ..._base.addresses import is_link_local, parse_numbers, text_of
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import few
 from ..._ovn.relations import has_dynamic_addresses, has_unknown_addresses
 from .model import (
@@ -50,11 +51,14 @@ def _duplicate(switch: Switch, address: _Address, holders: list[str]) -> Iterato
         kind = "duplicate IP addresses"
         value = text_of(address)
     first, *others = map(switch.label, holders)
-    text = (
-        f'switch "{switch.name}": {first} has the address {value}, which {few(others)} in the same switch '
-        f"{'have' if len(others) > 1 else 'has'} as well; use different addresses, or packets can reach either"
+    diagnostic = Diagnostic(
+        "duplicate_address",
+        f'switch "{switch.name}"',
+        f"{first} has the address {value}, which {few(others)} in the same switch "
+        f"{'have' if len(others) > 1 else 'has'} as well",
+        "use different addresses, or packets can reach either",
     )
-    yield AddressConflict(kind, f"{value} of {first}", text, switch.rows_of(holders))
+    yield AddressConflict(kind, diagnostic, switch.rows_of(holders))
 
 
 def _may_share(ports: list[Row], address: _Address) -> bool:

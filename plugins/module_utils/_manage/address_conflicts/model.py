@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import NamedTuple, Optional
 
 from ..._base.addresses import SubnetRange, host, is_link_local, number_of, parse_numbers, subnet_of
+from ..._base.diagnostic import Diagnostic
 from ..._ovn.relations import (
     address_entries,
     has_dynamic_addresses,
@@ -46,15 +47,13 @@ _OF_ROUTER = {NAT: "nat", BALANCER: "load_balancer", ROUTE: "static_routes", POL
 class AddressConflict(NamedTuple):
     """Addresses that contradict each other.
 
-    :param kind: the same for all findings of one rule.
-    :param label: the row and the address, for a list of similar findings.
+    :param kind: the rule in words, for the result of `address_conflict_info`.
     :param rows: the uuids of the rows that have the addresses.
     :param next_hop: the address, if the conflict is that a router cannot use it as a next hop.
     """
 
     kind: str
-    label: str
-    text: str
+    diagnostic: Diagnostic
     rows: tuple[str, ...]
     next_hop: str = ""
 

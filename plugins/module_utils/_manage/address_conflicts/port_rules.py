@@ -11,6 +11,7 @@ from itertools import chain
 from typing import Optional
 
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, parse_numbers, subnet_of, text_of
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import few
 from ..._ovn.relations import has_dynamic_addresses, has_unknown_addresses
 from .model import (
@@ -103,19 +104,26 @@ def _outside(site: AddressModel, switch: Switch, uuid: str, address: int) -> Ite
     for subnet in same_family:
         if subnet.has(address):
             role = "network" if address == subnet.first else "broadcast"
-            text = f'switch "{switch.name}": {label} is the {role} address of {subnet.text}; use another address'
-            yield AddressConflict("reserved addresses", label, text, (uuid,))
+            diagnostic = Diagnostic(
+                "reserved_address",
+                f'switch "{switch.name}"',
+                f"{label} is the {role} address of {subnet.text}",
+                "use another address",
+            )
+            yield AddressConflict("reserved addresses", diagnostic, (uuid,))
             return
     if any(subnet.has(address) for subnet in _further_subnets(site, switch, port)):
         return
     if _has_route(site, switch, address):
         return
     routers = few(sorted(map(switch.label, switch.links)))
-    text = (
-        f'switch "{switch.name}": {label} is outside of {_texts(same_family)} of {routers}, so no router reaches it; '
-        "correct the address, or add its subnet to the router port"
+    diagnostic = Diagnostic(
+        "address_outside_subnet",
+        f'switch "{switch.name}"',
+        f"{label} is outside of {_texts(same_family)} of {routers}, so no router reaches it",
+        "correct the address, or add its subnet to the router port",
     )
-    yield AddressConflict("addresses outside of their subnet", label, text, (uuid,))
+    yield AddressConflict("addresses outside of their subnet", diagnostic, (uuid,))
 
 
 def _is_fixed_address_of_workload(port: Row, address: int) -> bool:
@@ -163,14 +171,14 @@ def _unrouted_pool(switch: Switch) -> Iterator[AddressConflict]:
         if not same_family or any(map(pool.overlaps, same_family)):
             continue
         if any(map(has_dynamic_addresses, switch.ports.values())):
-            text = (
-                f'switch "{switch.name}": dynamic addresses come from {pool.text} (other_config), '
-                f"but its router ports are in {_texts(same_family)}, "
-                "so no router reaches them; use the same subnet in both"
+            diagnostic = Diagnostic(
+                "subnet_without_router_port",
+                f'switch "{switch.name}"',
+                f"dynamic addresses come from {pool.text} (other_config), but its router ports are in "
+                f"{_texts(same_family)}, so no router reaches them",
+                "use the same subnet in both",
             )
-            yield AddressConflict(
-                "subnets without a router port", f'{pool.text} of switch "{switch.name}"', text, (switch.uuid,)
-            )
+            yield AddressConflict("subnets without a router port", diagnostic, (switch.uuid,))
 
 
 # -- port security ---------------------------------------------------------------------
@@ -191,12 +199,14 @@ def _blocked(switch: Switch, uuid: str) -> Iterator[AddressConflict]:
             missing.append(mac)
     if missing:
         label = f"{few(dict.fromkeys(missing))} of {switch.label(uuid)}"
-        text = (
-            f'switch "{switch.name}": {label} is in addresses, '
-            f"but not in port_security ({few(port['port_security'])}), so OVN drops its packets; "
-            "use the same addresses in both"
+        diagnostic = Diagnostic(
+            "address_not_in_port_security",
+            f'switch "{switch.name}"',
+            f"{label} is in addresses, but not in port_security ({few(port['port_security'])}), so OVN drops its "
+            "packets",
+            "use the same addresses in both",
         )
-        yield AddressConflict("addresses that port security drops", label, text, (uuid,))
+        yield AddressConflict("addresses that port security drops", diagnostic, (uuid,))
 
 
 def _security_rules(port: Row) -> Optional[dict[Optional[str], list[list[SubnetRange]]]]:
@@ -252,11 +262,13 @@ def _unserved(
         outside = _fixed_outside(cidr, addresses) if addresses else _dynamic_outside(switch, port, cidr)
         if outside:
             label = f"{outside} of {switch.label(port)}"
-            text = (
-                f'switch "{switch.name}": {label} is outside of its {dhcp_label(row)}, so OVN does not offer it; '
-                "use the DHCP options of its subnet"
+            diagnostic = Diagnostic(
+                "address_outside_dhcp_options",
+                f'switch "{switch.name}"',
+                f"{label} is outside of its {dhcp_label(row)}, so OVN does not offer it",
+                "use the DHCP options of its subnet",
             )
-            yield AddressConflict("addresses outside of their DHCP options", label, text, (port, uuid))
+            yield AddressConflict("addresses outside of their DHCP options", diagnostic, (port, uuid))
 
 
 def _fixed_outside(cidr: SubnetRange, addresses: list[int]) -> str:
@@ -283,11 +295,13 @@ def _missing_gateway(switch: Switch, uuid: str, row: Row) -> Iterator[AddressCon
         links = [link for link in switch.links.values() if link.reaches(gateway)]
         if links and not any(gateway in link.ips for link in links) and switch.lacks(gateway):
             label = f"router {text_of(gateway)} of {dhcp_label(row)}"
-            text = (
-                f'switch "{switch.name}": no port has the address of {label}, so workloads have no gateway; '
-                f'router port "{links[0].name}" has {few(links[0].row["networks"])}'
+            diagnostic = Diagnostic(
+                "dhcp_router_missing",
+                f'switch "{switch.name}"',
+                f"no port has the address of {label}, so workloads have no gateway; router port "
+                f'"{links[0].name}" has {few(links[0].row["networks"])}',
             )
-            yield AddressConflict("DHCP routers that no port has", label, text, (uuid,))
+            yield AddressConflict("DHCP routers that no port has", diagnostic, (uuid,))
 
 
 def judge_dhcp(uuid: str, row: Row) -> Iterator[AddressConflict]:
@@ -302,9 +316,10 @@ def judge_dhcp(uuid: str, row: Row) -> Iterator[AddressConflict]:
         return
     for gateway in _gateways(row):
         if not cidr.has(gateway):
-            label = f"router {text_of(gateway)} of {dhcp_label(row)}"
-            text = (
-                f"{dhcp_label(row)}: router {text_of(gateway)} is outside of cidr, so workloads cannot reach it; "
-                f"use the router's address in {cidr.text}"
+            diagnostic = Diagnostic(
+                "dhcp_router_outside_subnet",
+                dhcp_label(row),
+                f"router {text_of(gateway)} is outside of cidr, so workloads cannot reach it",
+                f"use the router's address in {cidr.text}",
             )
-            yield AddressConflict("DHCP routers outside of their subnet", label, text, (uuid,))
+            yield AddressConflict("DHCP routers outside of their subnet", diagnostic, (uuid,))

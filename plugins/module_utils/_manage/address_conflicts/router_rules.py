@@ -10,6 +10,7 @@ from itertools import combinations
 from typing import Optional
 
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, text_of
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import few
 from .model import (
     AddressConflict,
@@ -49,11 +50,14 @@ def _next_hops(router: RouterAddresses) -> Iterator[AddressConflict]:
 def _hop_is_own_address(router: RouterAddresses, hop: Use) -> AddressConflict:
     link = router.ips[hop.address]
     label = use_label(hop)
-    text = (
-        f'router "{router.name}": {label} is the address of its own port "{link.name}"; use the address of the neighbor'
+    diagnostic = Diagnostic(
+        "next_hop_is_router",
+        f'router "{router.name}"',
+        f'{label} is the address of its own port "{link.name}"',
+        "use the address of the neighbor",
     )
     kind = "next hops that are the router itself"
-    return AddressConflict(kind, label, text, (hop.uuid, link.uuid), next_hop=text_of(hop.address))
+    return AddressConflict(kind, diagnostic, (hop.uuid, link.uuid), next_hop=text_of(hop.address))
 
 
 def _hop_outside_of_networks(router: RouterAddresses, hop: Use) -> Iterator[AddressConflict]:
@@ -62,13 +66,15 @@ def _hop_outside_of_networks(router: RouterAddresses, hop: Use) -> Iterator[Addr
     if not same_family:
         return
     label = use_label(hop)
-    text = (
-        f'router "{router.name}": {label} is outside of the networks of its ports '
-        f"({few(subnet.text for subnet in same_family)}), "
-        "so OVN does not use it; correct the address, or add a port in its subnet"
+    diagnostic = Diagnostic(
+        "next_hop_outside_networks",
+        f'router "{router.name}"',
+        f"{label} is outside of the networks of its ports ({few(subnet.text for subnet in same_family)}), so "
+        "OVN does not use it",
+        "correct the address, or add a port in its subnet",
     )
     kind = "next hops outside of the router's networks"
-    yield AddressConflict(kind, label, text, (hop.uuid,), next_hop=text_of(hop.address))
+    yield AddressConflict(kind, diagnostic, (hop.uuid,), next_hop=text_of(hop.address))
 
 
 def _is_host_route(row: Row) -> bool:
@@ -97,11 +103,13 @@ def _overlaps(site: AddressModel, router: RouterAddresses) -> Iterator[AddressCo
             continue
         if all(switch.routed and has_workloads(switch) for switch in switches):
             label = f'{subnet.text} of port "{link.name}"'
-            text = (
-                f'router "{router.name}": {label} overlaps {wide.text} of port "{other.name}", '
-                "so packets can go to the wrong switch; use different subnets"
+            diagnostic = Diagnostic(
+                "subnets_overlap",
+                f'router "{router.name}"',
+                f'{label} overlaps {wide.text} of port "{other.name}", so packets can go to the wrong switch',
+                "use different subnets",
             )
-            yield AddressConflict("overlapping subnets", label, text, (link.uuid, other.uuid))
+            yield AddressConflict("overlapping subnets", diagnostic, (link.uuid, other.uuid))
 
 
 def _routed_subnets(router: RouterAddresses) -> list[tuple[SubnetRange, RouterPort]]:
@@ -143,12 +151,13 @@ def _floating_ips(router: RouterAddresses) -> Iterator[AddressConflict]:
 def _two_uses(router: RouterAddresses, rule: Use, other: Use) -> AddressConflict:
     address = text_of(rule.address)
     first, second = sorted((rule.what, other.what))
-    text = (
-        f'router "{router.name}": {address} is the {first} and the {second}, '
-        "so connections can reach either; use different addresses"
+    diagnostic = Diagnostic(
+        "address_with_two_uses",
+        f'router "{router.name}"',
+        f"{address} is the {first} and the {second}, so connections can reach either",
+        "use different addresses",
     )
-    label = f'{address} of router "{router.name}"'
-    return AddressConflict("addresses with two uses", label, text, (rule.uuid, other.uuid))
+    return AddressConflict("addresses with two uses", diagnostic, (rule.uuid, other.uuid))
 
 
 def _compete(rule: Row, other: Use) -> bool:

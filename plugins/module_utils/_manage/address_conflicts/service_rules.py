@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import Optional
 
 from ..._base.addresses import text_of
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import few
 from .model import (
     AddressConflict,
@@ -69,9 +70,14 @@ def _taken(switch: Switch, address: int, claims: list[RouterUse], hops: list[Rou
         return
     port_labels = sorted(f"the address of {switch.label(uuid)}" for uuid in ports)
     first, *others = _labels(claims) + port_labels + _labels(rival_hops)
-    text = f'switch "{switch.name}": {text_of(address)} is {first}, and also {few(others)}; {_EITHER}'
+    diagnostic = Diagnostic(
+        "external_address_taken",
+        f'switch "{switch.name}"',
+        f"{text_of(address)} is {first}, and also {few(others)}",
+        _EITHER,
+    )
     uuids = (*sorted(rows), *switch.rows_of(ports), *(hop.use.uuid for hop in rival_hops))
-    yield AddressConflict(_TAKEN, f'{text_of(address)} in switch "{switch.name}"', text, uuids)
+    yield AddressConflict(_TAKEN, diagnostic, uuids)
 
 
 def _rival_ports(switch: Switch, address: int, claims: list[RouterUse]) -> list[str]:
@@ -112,9 +118,11 @@ def _taken_elsewhere(
         return
     address = text_of(rival.use.address)
     first, second = _labels([claim, rival])
-    text = f'physical network "{network}": {address} is {first}, and also {second}; {_EITHER}'
+    diagnostic = Diagnostic(
+        "external_address_taken", f'physical network "{network}"', f"{address} is {first}, and also {second}", _EITHER
+    )
     uuids = tuple(sorted((claim.use.uuid, rival.use.uuid)))
-    yield AddressConflict(_TAKEN, f'{address} in physical network "{network}"', text, uuids)
+    yield AddressConflict(_TAKEN, diagnostic, uuids)
 
 
 def _shared_network(site: AddressModel, switch: Switch, link: Optional[RouterPort]) -> Optional[str]:
@@ -173,12 +181,14 @@ def judge_targets(
         if use.address in virtual or _is_routed_elsewhere(router, switch, use.address):
             continue
         label = use_label(use)
-        text = (
-            f'switch "{switch.name}": no port has the address {label}, so connections to it fail; '
-            "correct the address, or add the port"
+        diagnostic = Diagnostic(
+            "target_without_port",
+            f'switch "{switch.name}"',
+            f"no port has the address {label}, so connections to it fail",
+            "correct the address, or add the port",
         )
         kind = "backends that no port has" if use.table == BALANCER else "floating IPs without a port"
-        yield AddressConflict(kind, label, text, (use.uuid,))
+        yield AddressConflict(kind, diagnostic, (use.uuid,))
 
 
 def _is_routed_elsewhere(router: RouterAddresses, switch: Switch, address: int) -> bool:

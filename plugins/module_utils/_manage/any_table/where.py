@@ -95,7 +95,7 @@ def single_uuid(
     if not rows:
         missing = f"no {table} with {words}"
         if expected:
-            return expected.uuid(table, words, f"{option}: {missing}")
+            return expected.uuid(table, words, option, missing)
         raise NotFound(
             missing, option=option, remedy="create it first, or check the spelling", table=table, object=words
         )

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from itertools import chain
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.query import all_rows, including
 from ..._base.ovsdb.view import Row, View
@@ -20,7 +21,7 @@ _GROUP = "Load_Balancer_Group"
 CLAIMING = (*_KEYS, _BALANCER, "DNS")
 
 
-def taken_tunnel_keys(northbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[str]:
+def taken_tunnel_keys(northbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[Diagnostic]:
     """Return a warning for each switch and router that requests the same tunnel key as another one.
 
     OVN gives the key to either.
@@ -42,13 +43,15 @@ def taken_tunnel_keys(northbound: Client, rows: Mapping[str, Collection[str]]) -
         for datapath in datapaths:
             if datapath.uuid in written:
                 other = datapaths[1] if datapath is datapaths[0] else datapaths[0]
-                yield (
-                    f"{datapath.table} {datapath.name}: requested-tnl-key: {key} is also the key of "
-                    f"{other.table} {other.name}, so OVN uses another one for either of them"
+                yield Diagnostic(
+                    "tunnel_key_taken",
+                    f"{datapath.table} {datapath.name}",
+                    f"requested-tnl-key: {key} is also the key of {other.table} {other.name}, so OVN uses "
+                    "another one for either of them",
                 )
 
 
-def taken_keys(northbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[str]:
+def taken_keys(northbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[Diagnostic]:
     """Return a warning for each virtual address and each name that two rows of one switch or router have."""
     if balancers := set(rows.get(_BALANCER, ())):
         yield from _taken_vips(northbound, balancers)
@@ -56,7 +59,7 @@ def taken_keys(northbound: Client, rows: Mapping[str, Collection[str]]) -> Itera
         yield from _taken_names(northbound, records)
 
 
-def _taken_vips(northbound: Client, written: set[str]) -> Iterator[str]:
+def _taken_vips(northbound: Client, written: set[str]) -> Iterator[Diagnostic]:
     columns = dict.fromkeys(_KEYS, ("name", *BALANCER_COLUMNS))
     view = View(
         northbound, {**columns, _GROUP: ("load_balancer",), _BALANCER: ("name", "external_ids", "protocol", "vips")}
@@ -74,7 +77,7 @@ def _taken_vips(northbound: Client, written: set[str]) -> Iterator[str]:
             yield from _taken_in(holder, balancers, "vips", "virtual address", written)
 
 
-def _taken_names(northbound: Client, written: set[str]) -> Iterator[str]:
+def _taken_names(northbound: Client, written: set[str]) -> Iterator[Diagnostic]:
     view = View(northbound, {"Logical_Switch": ("name", "dns_records"), "DNS": ("external_ids", "records")})
     switches = view.find("Logical_Switch", "dns_records", written)
     view.follow(switches, "dns_records")
@@ -82,7 +85,7 @@ def _taken_names(northbound: Client, written: set[str]) -> Iterator[str]:
         yield from _taken_in(switch, switch.dns_records, "records", "name", written)
 
 
-def _taken_in(holder: Row, attached: list[Row], column: str, what: str, written: set[str]) -> Iterator[str]:
+def _taken_in(holder: Row, attached: list[Row], column: str, what: str, written: set[str]) -> Iterator[Diagnostic]:
     """Return a warning for each key of a written row that another row of the same switch or router has."""
     first_with: dict[tuple[str, str], Row] = {}  # by key and protocol
     for row in sorted(attached, key=lambda row: row.uuid in written):  # written rows last
@@ -90,9 +93,11 @@ def _taken_in(holder: Row, attached: list[Row], column: str, what: str, written:
             other = first_with.setdefault((key, row.protocol or "tcp"), row)
             is_template = key.startswith("^")
             if other is not row and row.uuid in written and not is_template:
-                yield (
-                    f"{row.table} {_name(row)} has the {what} {key}, which {_name(other)} has as well in "
-                    f"{holder.table} {holder.name}; OVN uses either of them"
+                yield Diagnostic(
+                    "name_or_vip_taken",
+                    f"{row.table} {_name(row)}",
+                    f"has the {what} {key}, which {_name(other)} has as well in {holder.table} {holder.name}; "
+                    "OVN uses either of them",
                 )
 
 

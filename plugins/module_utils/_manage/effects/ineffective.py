@@ -19,6 +19,7 @@ from contextlib import closing, suppress
 from itertools import chain
 from typing import Any, NamedTuple, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import OvsdbError
 from ..._base.ovsdb.client import MANY, Client, Select
 from ..._base.ovsdb.commit import Done
@@ -40,7 +41,6 @@ ROUTERS = "Logical_Router"
 ROUTES = "Logical_Router_Static_Route"
 POLICIES = "Logical_Router_Policy"
 LOG = "the log of ovn-northd"
-SHOWN = 20
 _ECMP_MEMBER = "reg8[16..31]"  # the register for the number of a next hop
 FLOWS = Select("Logical_Flow", (), ("_uuid", "external_ids"))  # a reply has equal rows only once
 _BINDINGS = Select("Port_Binding", (), ("logical_port", "datapath", "tunnel_key"))
@@ -84,9 +84,9 @@ def wait_for_effect(
     level: str,
     southbound: Optional[Callable[[], Client]],
     rows: Mapping[str, Collection[str]],
-    known: list[str],
+    known: list[Diagnostic],
     reported_next_hops: Collection[str] = (),
-) -> list[str]:
+) -> list[Diagnostic]:
     """Wait until OVN has applied the written rows, and add warnings for those without the intended effect.
 
     :param level: `none`, `sb` or `hv`; with `none`, or if nothing was written, this returns at once.
@@ -115,7 +115,7 @@ def effect_warnings(
     target: int,
     rows: Mapping[str, Collection[str]],
     reported_next_hops: Collection[str],
-) -> list[str]:
+) -> list[Diagnostic]:
     """Warn about rows that have no effect, once the daemons have reached `target`."""
     warnings = _without_effect(client, southbound, target, rows, reported_next_hops)
     if level == "hv":
@@ -129,11 +129,11 @@ def _without_effect(
     target: int,
     rows: Mapping[str, Collection[str]],
     reported_next_hops: Collection[str],
-) -> list[str]:
+) -> list[Diagnostic]:
     rows = _with_dependents(client, rows)
     if not any(rows.get(table) for table in (*TABLES, PORTS, ROUTER_PORTS, *REFERRING, *CLAIMING)):
         return []
-    warnings: list[str] = []
+    warnings: list[Diagnostic] = []
     with suppress(OvsdbError), closing(southbound()) as sb:
         while native_rows(sb, GLOBAL)[0][0]["nb_cfg"] < target and time.monotonic() < sb.deadline:
             time.sleep(PAUSE)  # this member of the cluster is behind the one that ovn-northd writes to
@@ -147,11 +147,7 @@ def _without_effect(
             *taken_keys(client, rows),
             *cannot_learn(client, sb, rows),
         ]
-    warnings.sort()
-    more = len(warnings) - SHOWN
-    if more <= 0:
-        return warnings
-    return [*warnings[:SHOWN], f"{more} more rows do not have the intended effect"]
+    return sorted(warnings)
 
 
 def _with_dependents(northbound: Client, rows: Mapping[str, Collection[str]]) -> dict[str, set[str]]:
@@ -180,7 +176,7 @@ def _rows(northbound: Client, table: str, uuids: Collection[str]) -> list[Row]:
 
 def _without_flows(
     northbound: Client, southbound: Client, table: str, uuids: Collection[str], reported_next_hops: Collection[str]
-) -> Iterator[str]:
+) -> Iterator[Diagnostic]:
     """Find routes, policies and NAT rules without logical flows, or without those for some of their next hops."""
     if not uuids:
         return
@@ -195,14 +191,16 @@ def _without_flows(
         given = len(row.get("nexthops", ()))
         is_shared = hops_with_flows[hint] > 0 and _has_selecting_flow(southbound, row)
         if hint not in with_flows and not is_shared:
-            yield (
-                f"{table} {label_of(table, row)} has no effect, since ovn-northd creates no logical flows for it: "
-                f"{expected.reason}"
+            yield Diagnostic(
+                "row_without_flows",
+                f"{table} {label_of(table, row)}",
+                f"has no effect, since ovn-northd creates no logical flows for it: {expected.reason}",
             )
         elif hops_with_flows[hint] < given:
-            yield (
-                f"{table} {label_of(table, row)} uses only {hops_with_flows[hint]} of its {given} next hops: "
-                f"{_NEXT_HOP}s"
+            yield Diagnostic(
+                "next_hops_unused",
+                f"{table} {label_of(table, row)}",
+                f"uses only {hops_with_flows[hint]} of its {given} next hops: {_NEXT_HOP}s",
             )
 
 
@@ -288,9 +286,11 @@ def _has_path(router: ViewRow, hop: str, output_port: Optional[str]) -> bool:
 # -- port bindings ---------------------------------------------------------------------
 
 
-def _without_binding(northbound: Client, southbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[str]:
+def _without_binding(
+    northbound: Client, southbound: Client, rows: Mapping[str, Collection[str]]
+) -> Iterator[Diagnostic]:
     """Find ports and gateways that ovn-northd ignores, and ports that claim the tunnel key of another one."""
-    warning_if_missing: dict[str, str] = {}  # by the name of the port binding
+    warning_if_missing: dict[str, Diagnostic] = {}  # by the name of the port binding
     requested_keys: dict[str, str] = {}
     for table in (PORTS, ROUTER_PORTS):
         for row in _rows(northbound, table, rows.get(table, ())):
@@ -304,25 +304,33 @@ def _without_binding(northbound: Client, southbound: Client, rows: Mapping[str, 
         if name not in bindings:
             yield warning
         elif key and _shares_key(southbound, bindings[name], key, search=are_few):
-            yield (
-                f"{name}: options: requested-tnl-key: {key} is also the key of another port there, "
-                "so OVN uses another one for either of them"
+            yield Diagnostic(
+                "tunnel_key_taken",
+                name,
+                f"options: requested-tnl-key: {key} is also the key of another port there, so OVN uses another "
+                "one for either of them",
             )
 
 
-def _expected_bindings(table: str, port: Row) -> dict[str, str]:
+def _expected_bindings(table: str, port: Row) -> dict[str, Diagnostic]:
     """Return the names of the port bindings of a port, each with the warning for the case that it is missing."""
     name = port["name"]
     expected = {
         name: (
-            f"{table} {name} has no effect, since ovn-northd creates no port binding for it: "
-            f"check its values, and {LOG}"
+            Diagnostic(
+                "port_without_binding",
+                f"{table} {name}",
+                "has no effect, since ovn-northd creates no port binding for it",
+                f"check its values, and {LOG}",
+            )
         )
     }
     if table == ROUTER_PORTS and is_gateway_port(port):
-        expected[f"cr-{name}"] = (
-            f"{table} {name}: its gateway chassis have no effect, since options:chassis already binds the whole "
-            "router to one chassis; remove one of them"
+        expected[f"cr-{name}"] = Diagnostic(
+            "option_without_effect",
+            f"{table} {name}",
+            "its gateway chassis have no effect, since options:chassis already binds the whole router to one chassis",
+            "remove one of them",
         )
     return expected
 
@@ -342,7 +350,7 @@ def _shares_key(southbound: Client, binding: Row, key: str, search: bool) -> boo
 # -- dynamic addresses -----------------------------------------------------------------
 
 
-def _unassigned(northbound: Client, southbound: Callable[[], Client], uuids: Collection[str]) -> Iterator[str]:
+def _unassigned(northbound: Client, southbound: Callable[[], Client], uuids: Collection[str]) -> Iterator[Diagnostic]:
     """Explain why OVN has assigned no IP address to ports."""
     ports = _without_dynamic_ip(northbound, uuids)
     forgotten = [port["_uuid"] for port in ports if port["dynamic_addresses"] is None]
@@ -358,7 +366,11 @@ def _unassigned(northbound: Client, southbound: Callable[[], Client], uuids: Col
             config = switch.other_config
             if config.get("mac_only") != "true":
                 reason = "has no address left in its subnet" if "subnet" in config else "has no subnet in other_config"
-                yield f"{PORTS} {port['name']} has no IP address from OVN, since the switch {switch.name} {reason}"
+                yield Diagnostic(
+                    "dynamic_address_missing",
+                    f"{PORTS} {port['name']}",
+                    f"has no IP address from OVN, since the switch {switch.name} {reason}",
+                )
 
 
 def _reset_dynamic_addresses(uuid: str) -> dict[str, Any]:

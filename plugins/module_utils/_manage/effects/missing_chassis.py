@@ -7,10 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.view import View
 from ..._ovn.southbound.read import items
-from ..._ovn.tables.nearest import hint
+from ..._ovn.tables.nearest import suggestion
 
 _OPTIONS = {"Logical_Switch_Port": ("requested-chassis", "l2gateway-chassis"), "Logical_Router": ("chassis",)}
 _MEMBERS = {"Logical_Router_Port": "gateway_chassis", "HA_Chassis_Group": "ha_chassis"}  # rows with a chassis_name
@@ -25,7 +26,9 @@ _COLUMNS = {
 REFERRING = (*_OPTIONS, *_MEMBERS)
 
 
-def missing_chassis(northbound: Client, southbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[str]:
+def missing_chassis(
+    northbound: Client, southbound: Client, rows: Mapping[str, Collection[str]]
+) -> Iterator[Diagnostic]:
     """Return a warning for each missing chassis; none if the Southbound has no chassis yet.
 
     :param rows: the uuids of the written rows by table.
@@ -39,8 +42,8 @@ def missing_chassis(northbound: Client, southbound: Client, rows: Mapping[str, C
         known.update((chassis.name, chassis.hostname))
     for where, name in named:
         if known and name not in known:
-            remedy = hint(name, known, create="start ovn-controller there")
-            yield f'{where}: chassis "{name}" does not exist in the Southbound{remedy}'
+            remedy = suggestion(name, known, create="start ovn-controller there")
+            yield Diagnostic("chassis_missing", where, f'chassis "{name}" does not exist in the Southbound', remedy)
 
 
 def _named_in_options(view: View, rows: Mapping[str, Collection[str]]) -> Iterator[tuple[str, str]]:

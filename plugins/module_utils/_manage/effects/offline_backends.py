@@ -14,6 +14,7 @@ from contextlib import closing, suppress
 from itertools import chain
 from typing import NamedTuple
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import OvsdbError, few
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.southbound.read import Row, native_rows, rows_of, where
@@ -39,7 +40,9 @@ class Backend(NamedTuple):
     patience: int
 
 
-def wait_for_backends(northbound: Client, southbound: Callable[[], Client], balancers: Collection[str]) -> list[str]:
+def wait_for_backends(
+    northbound: Client, southbound: Callable[[], Client], balancers: Collection[str]
+) -> list[Diagnostic]:
     """Wait until the running backends of load balancers are online, and return a warning if some stay offline.
 
     The change is written, so nothing fails.
@@ -58,20 +61,28 @@ def wait_for_backends(northbound: Client, southbound: Callable[[], Client], bala
     names = few(sorted({f"{backend.logical_port}:{backend.port}" for backend in offline}))
     return [
         (
-            f"wait: backends get no connections, because they have not answered their health checks yet: {names}; "
-            "check the service and the ACLs there"
+            Diagnostic(
+                "backends_offline",
+                "wait",
+                f"backends get no connections, because they have not answered their health checks yet: {names}",
+                "check the service and the ACLs there",
+            )
         )
     ]
 
 
-def _unread_backends_warnings(northbound: Client, error: OvsdbError) -> list[str]:
+def _unread_backends_warnings(northbound: Client, error: OvsdbError) -> list[Diagnostic]:
     """Return a warning that the backends were not read, unless the release uses new backends at once."""
     if older(northbound.schema.name, "26.09", northbound.schema.version):
         return []
     return [
         (
-            "wait: it is unknown whether the backends have passed their first health checks, and get connections: "
-            f"{error.message}"
+            Diagnostic(
+                "backends_unknown",
+                "wait",
+                "it is unknown whether the backends have passed their first health checks, and get connections: "
+                f"{error.message}",
+            )
         )
     ]
 

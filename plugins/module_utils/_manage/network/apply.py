@@ -12,6 +12,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import OvsdbError
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.match.task import Matches
@@ -84,9 +85,9 @@ class Applied(NamedTuple):
 
     outcome: TopologyOutcome
     results: dict[str, Any]
-    warnings: list[str]
-    peer_warnings: list[str]
-    losses: str
+    warnings: list[Diagnostic]
+    peer_warnings: list[Diagnostic]
+    losses: list[Diagnostic]
 
 
 def apply_network(
@@ -107,15 +108,15 @@ def apply_network(
     try:
         outcome = apply_source(client, attempt.source, record=record, **options)
     except OvsdbError as e:
-        if record.is_written and (losses := attempt.losses()):
-            e.warnings.append(losses)
+        if record.is_written:
+            e.warnings += attempt.losses()
         raise
     expected = options.get("expected")
     warnings = list(expected.warnings) if expected else []
     warnings += [*attempt.warnings, *outcome.warnings, *document_advice(attempt.nodes, client.schema)]
     if outcome.changes:
         warnings += attempt.warnings_about_changes({change.entity.table for change in outcome.changes})
-    losses = attempt.losses() if outcome.changes else ""
+    losses = attempt.losses() if outcome.changes else []
     return Applied(outcome, attempt.results, warnings, attempt.peer_warnings, losses)
 
 
@@ -140,8 +141,8 @@ class _Attempt:
     guards: Guards
     nodes: list[Node] = field(default_factory=list)
     results: dict[str, Any] = field(default_factory=dict)
-    warnings: list[str] = field(default_factory=list)
-    peer_warnings: list[str] = field(default_factory=list)
+    warnings: list[Diagnostic] = field(default_factory=list)
+    peer_warnings: list[Diagnostic] = field(default_factory=list)
     compiled: CompiledNetwork = field(init=False)
 
     def source(self) -> DocumentSource:
@@ -195,7 +196,7 @@ class _Attempt:
             if switch["name"] in uuids and not any(self.client.select(namesakes)):
                 switch["uuid"] = uuids[switch["name"]]
 
-    def _warnings(self, others: ForeignRows) -> Iterator[str]:
+    def _warnings(self, others: ForeignRows) -> Iterator[Diagnostic]:
         network = self.network
         stored = self.compiled.stored
         allocation = self.compiled.allocation
@@ -218,7 +219,7 @@ class _Attempt:
         yield from shared_segments(network, stored, others)
         yield from routed_twice(self.client, network, site.physical, stored)
 
-    def _peer_warnings(self) -> Iterator[str]:
+    def _peer_warnings(self) -> Iterator[Diagnostic]:
         links = self.compiled.site.links
         yield from listener_warnings(self.network, self.compiled.allocation, links)
         if self.network.peers:
@@ -228,7 +229,7 @@ class _Attempt:
             yield from peer_warnings(self.network, links, self.guards.expected_peers)
             yield from PeerReach(self.compiled).mistakes()
 
-    def warnings_about_changes(self, tables: set[str]) -> Iterator[str]:
+    def warnings_about_changes(self, tables: set[str]) -> Iterator[Diagnostic]:
         """Return the warnings that a task only gives if it changes rows in certain tables."""
         from .checks.aliases import alias_warnings
         from .checks.peer_reachability import PeerReach
@@ -239,12 +240,12 @@ class _Attempt:
         if tables & {"ACL", "NAT", "Logical_Router_Port"}:
             yield from PeerReach(self.compiled).restrictions()
 
-    def losses(self) -> str:
+    def losses(self) -> list[Diagnostic]:
         """Return the warning about what the network loses."""
-        from .checks.losses import NetworkComparison, loss_warning
+        from .checks.losses import NetworkComparison, loss_warnings
 
         keeps_chassis = not places(self.guards.elsewhere).isdisjoint(_CHASSIS_OF_PORTS)
-        return loss_warning(self.network.name, NetworkComparison(self.compiled, keeps_chassis).losses())
+        return loss_warnings(self.network.name, NetworkComparison(self.compiled, keeps_chassis).losses())
 
     def _site_facts(
         self, physical: Optional[PhysicalSwitch], assigned: AssignedAddresses, others: ForeignRows, peering: Peering

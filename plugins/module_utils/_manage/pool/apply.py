@@ -18,6 +18,7 @@ from itertools import chain
 from typing import Optional
 
 from ..._base.addresses import ips_of
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Conflict, Timeout
 from ..._base.ovsdb.client import MANY, Client, Select, guard, guard_existence, logged
 from ..._base.ovsdb.commit import commit
@@ -63,7 +64,7 @@ class PoolResult:
     before: list[PoolPort]
     after: list[PoolPort]
     changed: bool
-    warnings: list[str]
+    warnings: list[Diagnostic]
 
     @property
     def draining(self) -> list[str]:
@@ -94,7 +95,7 @@ class PoolManager:
         """
         first: Optional[PoolPlan] = None
         changed = False
-        warnings: list[str] = []
+        warnings: list[Diagnostic] = []
 
         def request(attempt: _Attempt) -> list[Operation]:
             if self.expected is not None or not attempt.operations:

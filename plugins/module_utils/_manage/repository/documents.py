@@ -10,6 +10,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client
 from ..._ovn.match.task import Matches
 from ..network.allocation.chassis import ChassisNetworks
@@ -30,8 +31,8 @@ class OwnerChange:
 
     record: Record
     outcome: TopologyOutcome
-    warnings: list[str]
-    peer_warnings: list[str] = field(default_factory=list)
+    warnings: list[Diagnostic]
+    peer_warnings: list[Diagnostic] = field(default_factory=list)
     is_staged: bool = False
 
 
@@ -62,7 +63,7 @@ class NetworkDocument(OwnerDocument):
     def apply(self, client: Client, record: Record, check: bool = False) -> OwnerChange:
         """Apply it as the `network` module does."""
         applied = apply_network(client, self._network, self._chassis, self._guards, record, check=check)
-        warnings = [*applied.warnings, *filter(None, [applied.losses])]
+        warnings = [*applied.warnings, *applied.losses]
         return OwnerChange(record, applied.outcome, warnings, applied.peer_warnings)
 
     def depends_on(self, owners: Collection[str]) -> bool:

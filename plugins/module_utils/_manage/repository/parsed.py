@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client
 from ..._ovn.match.task import Matches
 from ..topology.apply import DocumentSource, TopologyOutcome, apply_source
@@ -37,7 +38,7 @@ class ParsedDocument:
         problems.raise_if_any()
         return DocumentSource(rows, ownership_of(self._options, document, problems))
 
-    def match_warnings(self, client: Client) -> list[str]:
+    def match_warnings(self, client: Client) -> list[Diagnostic]:
         """Return the warnings about match expressions."""
         return list(match_warnings(client, self._source.nodes, self._matches)) if self._matches else []
 

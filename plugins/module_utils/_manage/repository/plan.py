@@ -9,6 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from itertools import product
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, OvsdbError, SchemaMismatch
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.staged import RowsByTable, StagedClient
@@ -20,7 +21,9 @@ from .documents import OwnerChange, OwnerDocument
 DOCUMENT_ERRORS = (InvalidValue, Conflict, NotFound, Ambiguous, SchemaMismatch)
 
 _EXCHANGED = (PORTS, "NAT", "Load_Balancer")  # the rows that hold global names and public addresses
-_UNSETTLED = "another document of this run changes its rows again, so the next run will find a change"
+_UNSETTLED = Diagnostic(
+    "documents_conflict", "", "another document of this run changes its rows again, so the next run will find a change"
+)
 
 
 class RepositoryPlan:

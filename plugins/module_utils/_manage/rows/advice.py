@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.match.acl_terms import STOPS
 from ..._ovn.tables.declare import Column, Entity
@@ -18,10 +19,8 @@ from ..._ovn.tables.needs import NEEDS
 from ..._ovn.tables.releases import lacks, release
 from .desired import Desired
 
-SHOWN = 20  # maximum number of warnings of a task
 
-
-def advice(desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]] = None) -> Iterator[str]:
+def advice(desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]] = None) -> Iterator[Diagnostic]:
     """Return the warnings for a desired row and its inline rows.
 
     :param row: its options after the task, as far as they are known; by default only the desired ones.
@@ -32,58 +31,56 @@ def advice(desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]] = 
         from ..._ovn.match.warnings import only_exempt
 
         if only_exempt(desired.columns.get("match") or ""):
-            yield "match: OVN always allows neighbor discovery and MLD of IPv6, so this rule drops nothing; remove it"
+            yield Diagnostic(
+                "acl_drops_nothing",
+                "match",
+                "OVN always allows neighbor discovery and MLD of IPv6, so this rule drops nothing",
+                "remove it",
+            )
     if entity.table in NEEDS:
         yield from NEEDS[entity.table]({**desired.columns, **desired.children} if row is None else row)
     for option, children in desired.children.items():
         for child in children:
-            for text in advice(child, schema):
-                yield f"{option}: {text}"
+            yield from advice_for(option, child, schema, None)
 
 
-def summary(rows: Iterable[tuple[object, Desired, Optional[Mapping[str, Any]]]], schema: Schema) -> list[str]:
-    """Return the warnings of a task. Equal ones for several rows are one.
-
-    :param rows: each row with its name for the user, and its options after the task.
-    """
-    names_by_text: dict[str, list[object]] = {}
-    for name, desired, row in rows:
-        for text in advice(desired, schema, row):
-            names_by_text.setdefault(text, []).append(name)
-    warnings = []
-    for text, names in names_by_text.items():
-        more = f" and {len(names) - 1} more" if len(names) > 1 else ""
-        warnings.append(f"{names[0]}{more}: {text}")
-    if len(warnings) <= SHOWN:
-        return warnings
-    shown = warnings[: SHOWN - 1]
-    return [*shown, f"and {len(warnings) - len(shown)} more warnings about values that OVN ignores"]
+def advice_for(name: str, desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]]) -> list[Diagnostic]:
+    """Return the `advice` with a row's name as its object. Equal warnings for many rows can then share a line."""
+    return [
+        warning._replace(object=name, message=f"{warning.object}: {warning.message}")
+        for warning in advice(desired, schema, row)
+    ]
 
 
-def spaces(desired: Desired, option: str = "name") -> Iterator[str]:
+def spaces(desired: Desired, option: str = "name") -> Iterator[Diagnostic]:
     """Warn about a new name with spaces around it, which people do not see."""
     name = desired.columns.get("name")
     if isinstance(name, str) and name != name.strip():
-        yield f'{option}: "{name}" begins or ends with a space; remove it if "{name.strip()}" is meant'
+        yield Diagnostic(
+            "name_has_spaces",
+            option,
+            f'"{name}" begins or ends with a space',
+            f'remove it if "{name.strip()}" is meant',
+        )
 
 
-def _ignored_values(desired: Desired, schema: Schema) -> list[str]:
+def _ignored_values(desired: Desired, schema: Schema) -> list[Diagnostic]:
     """Return the warnings about the keys of maps, and about parts of values, that this server ignores."""
     entity = desired.entity
-    warnings = []
+    warnings: list[Diagnostic] = []
     for column in entity.known_maps:
         if column.name not in desired.columns:
             continue
         for key, value in desired.columns[column.name].items():
             if value is not None:
-                warnings += [f"{column.option}: {text}" for text in _ignored_key(entity, column, key, value, schema)]
+                warnings += _ignored_key(entity, column, key, value, schema)
     for column in entity.with_additions:
-        for text in _not_understood(column.additions, desired.columns.get(column.name), schema):
-            warnings.append(f"{column.option}: {text}")
+        for message in _not_understood(column.additions, desired.columns.get(column.name), schema):
+            warnings.append(Diagnostic("value_needs_other_release", column.option, message))
     return warnings
 
 
-def _ignored_key(entity: Entity, column: Column, name: str, value: Any, schema: Schema) -> Iterator[str]:
+def _ignored_key(entity: Entity, column: Column, name: str, value: Any, schema: Schema) -> Iterator[Diagnostic]:
     """Return why this server ignores a key of a map, or its value."""
     key = _declared_key(column, name)
     stops_dhcp = entity.table == "DHCP_Options"
@@ -91,13 +88,19 @@ def _ignored_key(entity: Entity, column: Column, name: str, value: Any, schema: 
         has_option = any(other.key == name and other.name == column.name for other in entity.columns)
         if not has_option:
             effect = "answers no requests" if stops_dhcp else "probably ignores it"
-            yield f"{name} is unknown, so OVN {effect}; {_remedy_for_unknown(column, name)}"
+            yield Diagnostic(
+                "unknown_key", column.option, f"{name} is unknown, so OVN {effect}", _remedy_for_unknown(column, name)
+            )
     elif lacks(schema.name, key.since, key.until, schema.version):
         effect = "answers no requests with it" if stops_dhcp else "ignores it"
-        yield f"{name} {_releases(key.since, key.until, schema)}, which {effect}"
+        yield Diagnostic(
+            "value_needs_other_release",
+            column.option,
+            f"{name} {_releases(key.since, key.until, schema)}, which {effect}",
+        )
     elif key.additions:
-        for text in _not_understood(key.additions, value, schema):
-            yield f"{name}: {text}"
+        for message in _not_understood(key.additions, value, schema):
+            yield Diagnostic("value_needs_other_release", f"{column.option}: {name}", message)
 
 
 def _declared_key(column: Column, name: str) -> Optional[Key]:

@@ -9,6 +9,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import Any, Callable, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import OvsdbError
 from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client, logged
@@ -22,7 +23,7 @@ from .plan import NEW, Plan, plan, with_complete_lists
 from .read import read
 from .refuse import refuse_to_remove, refuse_unusable
 from .rules import problems_and_warnings, refuse_problems
-from .unchanged import KNOWN, REFUSALS, unchanged
+from .unchanged import REFUSALS, existing_problem, unchanged
 
 
 @dataclass
@@ -34,7 +35,7 @@ class RowResult:
     after: dict[str, Any]
     row: Optional[dict[str, Any]]
     uuid: Optional[str]
-    warnings: list[str] = field(default_factory=list)  # about values or a row without effect
+    warnings: list[Diagnostic] = field(default_factory=list)  # about values or a row without effect
 
 
 @dataclass
@@ -143,7 +144,7 @@ def _plan_or_keep(
         if existing is None:
             raise
         current, step = existing
-        current.warnings.append(f"{refusal.message}; {KNOWN}")
+        current.warnings.append(existing_problem(refusal))
         return current, step
 
 
@@ -178,8 +179,8 @@ def _check_addresses(client: Client, table: str, step: Plan, current: Current) -
     if table in COLUMNS:
         from ..address_conflicts.check import contradictions
 
-        texts, current.reported_next_hops = contradictions(client, step.operations)
-        current.warnings += texts
+        warnings, current.reported_next_hops = contradictions(client, step.operations)
+        current.warnings += warnings
 
 
 def _check_acls(

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Select
 from ..._ovn.tables.declare import Parent
 from .names import WireRow
@@ -57,7 +58,7 @@ class Current:
     shared: dict[str, list[StoredRow]] = field(default_factory=dict)
     looked_up: list[tuple[Select, list[WireRow]]] = field(default_factory=list)
     dependents: list[tuple[str, str]] = field(default_factory=list)
-    warnings: list[str] = field(default_factory=list)
+    warnings: list[Diagnostic] = field(default_factory=list)
     reported_next_hops: set[str] = field(default_factory=set)
     name_guards: list[dict[str, Any]] = field(default_factory=list)
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from uuid import uuid4
 
-SHOWN = 50  # maximum number of warnings
+from ..._base.diagnostic import Diagnostic
 
 
 class ExpectedRows:
@@ -17,28 +17,20 @@ class ExpectedRows:
     """
 
     def __init__(self) -> None:
-        self._missing: list[str] = []
+        self.warnings: list[Diagnostic] = []
         self._uuids: dict[tuple[str, str], str] = {}
-
-    @property
-    def warnings(self) -> list[str]:
-        """The warnings about the first missing rows, and the number of the others."""
-        warnings = [f"{text}; check mode assumes that an earlier task creates it" for text in self._missing[:SHOWN]]
-        more = len(self._missing) - SHOWN
-        if more > 0:
-            warnings.append(f"{more:,} more missing rows, which check mode assumes that earlier tasks create")
-        return warnings
 
     def __contains__(self, uuid: str) -> bool:
         return uuid in self._uuids.values()
 
-    def uuid(self, table: str, identity: str, missing: str) -> str:
+    def uuid(self, table: str, identity: str, option: str, problem: str) -> str:
         """Return the uuid of a missing row.
 
         :param identity: its name, or the conditions that it matches.
-        :param missing: start of the warning.
+        :param option: the option that names it.
         """
         if (table, identity) not in self._uuids:
             self._uuids[table, identity] = str(uuid4())
-            self._missing.append(missing)
+            message = f"{problem}; check mode assumes that an earlier task creates it"
+            self.warnings.append(Diagnostic("row_assumed", option, message))
         return self._uuids[table, identity]

@@ -248,7 +248,7 @@ def _expected_uuid(ref: Ref, name: str, option: str, expected: Optional[Expected
     if expected and name in expected:
         return name
     if expected and can_be_named(ref.table, name) and not is_uuid(name):
-        return expected.uuid(ref.table, name, f"{option}: {problem}")
+        return expected.uuid(ref.table, name, option, problem)
     remedy = "create it first, or check the spelling"
     raise NotFound(problem, option=option, remedy=remedy, table=ref.table, object=name)
 

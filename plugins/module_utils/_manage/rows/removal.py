@@ -12,6 +12,7 @@ from collections.abc import Container, Iterator, Mapping
 from itertools import chain
 from typing import NamedTuple
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
@@ -61,8 +62,11 @@ def check_removal(client: Client, desired: Desired, current: Current) -> None:
     for dependent in dependents(client, removed):
         current.dependents.append((dependent.table, dependent.uuid))
         current.warnings.append(
-            f"{desired}: a {dependent.table} of {dependent.names} is removed as well, "
-            "since ovn-northd stops without the port"
+            Diagnostic(
+                "dependent_row_removed",
+                str(desired),
+                f"a {dependent.table} of {dependent.names} is removed as well, since ovn-northd stops without the port",
+            )
         )
     current.warnings += warnings(client, removed)
 
@@ -109,7 +113,7 @@ def _is_vital(reference: TextReference, schema: Schema) -> bool:
 
 def warnings(
     client: Client, removed: Mapping[str, Removed], rewritten: Container[tuple[str, str]] = ()
-) -> Iterator[str]:
+) -> Iterator[Diagnostic]:
     """Return warnings about what no longer works without the removed rows.
 
     :param rewritten: the uuid and name of each column that gets a new value at the same time.
@@ -119,7 +123,7 @@ def warnings(
     yield from _template_variables(client, removed)
 
 
-def _skipped_rules(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
+def _skipped_rules(client: Client, removed: Mapping[str, Removed]) -> Iterator[Diagnostic]:
     """Return a warning for each removed address set and port group that a match still names."""
     sets = {(row.table, row.name) for row in removed.values() if row.table in ("Address_Set", "Port_Group")}
     if not sets:
@@ -132,13 +136,17 @@ def _skipped_rules(client: Client, removed: Mapping[str, Removed]) -> Iterator[s
             for used_set in sets.intersection(sets_in(str(wire[column]))):
                 users.setdefault(used_set, []).append(f"{table} {wire[column]!r}")
     for (kind, name), matches in users.items():
-        yield (
-            f'{kind} "{name}" is still used by {len(matches)} matches, for instance of {matches[0]}; '
-            "OVN skips these rules until it exists again"
+        yield Diagnostic(
+            "removed_row_in_use",
+            f'{kind} "{name}"',
+            f"is still used by {len(matches)} matches, for instance of {matches[0]}; OVN skips these rules until "
+            "it exists again",
         )
 
 
-def _used_meter(client: Client, removed: Mapping[str, Removed], rewritten: Container[tuple[str, str]]) -> Iterator[str]:
+def _used_meter(
+    client: Client, removed: Mapping[str, Removed], rewritten: Container[tuple[str, str]]
+) -> Iterator[Diagnostic]:
     """Return a warning for the first row that still names a removed meter."""
     meters = {row.name for row in removed.values() if row.table == "Meter"}
     if not meters:
@@ -151,17 +159,23 @@ def _used_meter(client: Client, removed: Mapping[str, Removed], rewritten: Conta
             if (wire["_uuid"][1], column.name) in rewritten:
                 continue
             for name in meters.intersection(reference.found({column.name: column.to_native(wire[column.name])})):
-                yield f'Meter "{name}" is still used by {table} {wire["_uuid"][1]}, which OVN no longer limits'
+                yield Diagnostic(
+                    "removed_row_in_use",
+                    f'Meter "{name}"',
+                    f"is still used by {table} {wire['_uuid'][1]}, which OVN no longer limits",
+                )
                 return
 
 
-def _template_variables(client: Client, removed: Mapping[str, Removed]) -> Iterator[str]:
+def _template_variables(client: Client, removed: Mapping[str, Removed]) -> Iterator[Diagnostic]:
     uuids = [uuid for uuid, row in removed.items() if row.table == "Chassis_Template_Var"]
     results = client.select(*(Select("Chassis_Template_Var", by_uuid(uuid), ("variables",)) for uuid in uuids))
     if any(wire["variables"][1] for wire in chain.from_iterable(results)):
-        yield (
-            "Chassis_Template_Var: ovn-controller crashes if the removed variables are created again while it runs;"
-            " to remove them for a while, set variables to {} instead"
+        yield Diagnostic(
+            "template_variables_removed",
+            "Chassis_Template_Var",
+            "ovn-controller crashes if the removed variables are created again while it runs",
+            "to remove them for a while, set variables to {} instead",
         )
 
 

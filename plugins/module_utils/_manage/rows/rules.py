@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Conflict
 from ..._base.ovsdb.changes import Changes, Operation
 from ..._base.ovsdb.client import Client
@@ -19,7 +20,7 @@ from .plan_problem import PlanProblem
 
 def problems_and_warnings(
     client: Client, operations: list[Operation], tables: Collection[str]
-) -> tuple[list[PlanProblem], list[str]]:
+) -> tuple[list[PlanProblem], list[Diagnostic]]:
     """Return the problems that operations cause, and warnings about existing equal routes and about side effects.
 
     :param tables: those of the task, which may change nothing.
@@ -31,7 +32,8 @@ def problems_and_warnings(
     from .repeated_routes import repeated_routes
 
     changes = Changes(client.schema, operations)
-    new_routes, existing_routes = repeated_routes(client, changes, tables)
+    new_routes, repeated = repeated_routes(client, changes, tables)
+    existing_routes = [Diagnostic("route_repeated", "", message) for message in repeated]
     if not operations:
         return [], existing_routes
     from .side_effects import side_effects

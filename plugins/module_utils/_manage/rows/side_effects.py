@@ -11,6 +11,7 @@ from functools import partial
 from typing import Any, NamedTuple, TypeVar
 
 from ..._base.addresses import ips_of, split_endpoint
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.changes import Changes
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.query import all_rows, having, including
@@ -19,7 +20,6 @@ from ..._ovn.relations import ADDRESS_COLUMNS, BALANCER_COLUMNS, GATEWAY_COLUMNS
 from ..._ovn.southbound.equal_routes import is_within
 from ..._ovn.tables.known_bugs import STATEFUL_ACL_STOPS_EVPN
 from ..._ovn.tables.releases import needs, northd_version, older, parse_version
-from .advice import SHOWN
 
 SWITCH = "Logical_Switch"
 PORT = "Logical_Switch_Port"
@@ -30,22 +30,15 @@ _GATEWAY_PORTS = [having(ROUTER_PORT, column) for column in GATEWAY_COLUMNS]
 _Finding = TypeVar("_Finding", bound="str | tuple[str, str]")
 
 
-def side_effects(client: Client, changes: Changes) -> list[str]:
+def side_effects(client: Client, changes: Changes) -> list[Diagnostic]:
     """Return the warnings about what changes cause."""
-    warnings = [
+    return [
         *_rules_without_ports(client, changes),
         *_hosts_with_several_sources(client, changes),
         *_floating_ips_of_routers(client, changes),
         *_unsupported_balancers(client, changes),
         *_taken_sources_of_probes(client, changes),
         *_stateful_rules_with_evpn(client, changes),
-    ]
-    more = len(warnings) - SHOWN
-    if more <= 0:
-        return warnings
-    return [
-        *warnings[:SHOWN],
-        f"and {more} more warnings about port groups, NAT rules, load balancers, health checks and EVPN",
     ]
 
 
@@ -68,7 +61,7 @@ _RULE_COLUMNS = {
 }
 
 
-def _rules_without_ports(client: Client, changes: Changes) -> Iterator[str]:
+def _rules_without_ports(client: Client, changes: Changes) -> Iterator[Diagnostic]:
     """OVN skips a rule in each switch where a port group of its match has no port.
 
     It does so even if packets can match without the group.
@@ -85,9 +78,11 @@ def _rules_without_ports(client: Client, changes: Changes) -> Iterator[str]:
     skipping = _skipping_switches(View(client, _RULE_COLUMNS, changes), needed_groups)
     for (group, match), switches in sorted(skipping.items()):
         more = f" and {len(switches) - 1} more" if len(switches) > 1 else ""
-        yield (
-            f'port group {group} has no port in switch "{min(switches)}"{more}, '
-            f'so OVN skips the whole rule "{excerpt(match)}" there; write a rule for each port group'
+        yield Diagnostic(
+            "port_group_not_in_switch",
+            f"port group {group}",
+            f'has no port in switch "{min(switches)}"{more}, so OVN skips the whole rule "{excerpt(match)}" there',
+            "write a rule for each port group",
         )
 
 
@@ -140,7 +135,7 @@ _VNI = "dynamic-routing-vni"
 _EVPN_COLUMNS = {"NB_Global": ("options",), SWITCH: ("name", "other_config"), "Port_Group": ("ports", "acls")}
 
 
-def _stateful_rules_with_evpn(client: Client, changes: Changes) -> Iterator[str]:
+def _stateful_rules_with_evpn(client: Client, changes: Changes) -> Iterator[Diagnostic]:
     """Before ovn-controller 26.03.2, a stateful ACL in a switch stops the packets to its EVPN fabric."""
     if older(client.schema.name, "26.03", client.schema.version):
         return
@@ -153,10 +148,12 @@ def _stateful_rules_with_evpn(client: Client, changes: Changes) -> Iterator[str]
         return
     connected = [switch for switch in view.all(SWITCH) if _VNI in switch.other_config]
     for switch in _with_stateful_acls(view, connected):
-        yield (
-            f'switch "{switch.name}" is connected to the fabric by EVPN, '
-            "and has ACLs with the action allow-related, with which ovn-controller "
-            "before 26.03.2 drops the packets to the fabric; upgrade it, or use allow-stateless"
+        yield Diagnostic(
+            "stateful_acl_stops_evpn",
+            f'switch "{switch.name}"',
+            "is connected to the fabric by EVPN, and has ACLs with the action allow-related, with which "
+            "ovn-controller before 26.03.2 drops the packets to the fabric",
+            "upgrade it, or use allow-stateless",
         )
 
 
@@ -211,7 +208,7 @@ class _Translation(NamedTuple):
     priority: Any
 
 
-def _hosts_with_several_sources(client: Client, changes: Changes) -> Iterator[str]:
+def _hosts_with_several_sources(client: Client, changes: Changes) -> Iterator[Diagnostic]:
     """Several rules can translate the source address of one host: with equal priority, OVN uses either."""
     hosts = {_host(address) for address in changes.assigned("NAT", "logical_ip").values()} - {""}
     if not hosts:
@@ -222,9 +219,11 @@ def _hosts_with_several_sources(client: Client, changes: Changes) -> Iterator[st
     for translation, competing in types.items():
         if len(competing) > 1:
             names = " and ".join(f"{type_} {address}" for address, type_ in sorted(competing.items()))
-            yield (
-                f'router "{translation.router}": {names} both translate the source address of {translation.host}, '
-                "and OVN uses either of them; remove all but one with state: absent, and add dnat rules instead"
+            yield Diagnostic(
+                "several_source_nat_rules",
+                f'router "{translation.router}"',
+                f"{names} both translate the source address of {translation.host}, and OVN uses either of them",
+                "remove all but one with state: absent, and add dnat rules instead",
             )
 
 
@@ -272,7 +271,7 @@ def _address_length(address: str) -> str:
     return "128" if ":" in address else "32"
 
 
-def _floating_ips_of_routers(client: Client, changes: Changes) -> Iterator[str]:
+def _floating_ips_of_routers(client: Client, changes: Changes) -> Iterator[Diagnostic]:
     """OVN drops packets to a router's own address, also if a floating IP is the same.
 
     It accepts them if source NAT or a load balancer uses the address as well.
@@ -294,10 +293,11 @@ def _floating_ips_of_routers(client: Client, changes: Changes) -> Iterator[str]:
     for router, types_by_address in types.items():
         for address in sorted(_dropped_addresses(router).intersection(types_by_address)):
             if "snat" not in types_by_address[address]:
-                yield (
-                    f'router "{router.name}": {address} is its own address, '
-                    "so it drops the packets to this floating IP; "
-                    "use another address, or add a rule of the type snat with the same external_ip"
+                yield Diagnostic(
+                    "floating_ip_is_router_address",
+                    f'router "{router.name}"',
+                    f"{address} is its own address, so it drops the packets to this floating IP",
+                    "use another address, or add a rule of the type snat with the same external_ip",
                 )
 
 
@@ -315,7 +315,7 @@ def _dropped_addresses(router: Row) -> set[str]:
 # -- several gateway ports ---------------------------------------------------------------
 
 
-def _unsupported_balancers(client: Client, changes: Changes) -> Iterator[str]:
+def _unsupported_balancers(client: Client, changes: Changes) -> Iterator[Diagnostic]:
     """Before OVN 25.03, load balancers work on one gateway port of a router at most."""
     schema = client.schema
     if not older(schema.name, "25.03", schema.version):
@@ -324,9 +324,10 @@ def _unsupported_balancers(client: Client, changes: Changes) -> Iterator[str]:
     if not writes_gateway and not changes.writes(ROUTER, *BALANCER_COLUMNS):
         return
     for name in new_routers_with_several_gateways(client, changes, BALANCER_COLUMNS):
-        yield (
-            f'router "{name}" has load balancers and several gateway ports, '
-            f"which {needs(schema.name, '25.03', schema.version)}"
+        yield Diagnostic(
+            "load_balancer_with_several_gateways",
+            f'router "{name}"',
+            f"has load balancers and several gateway ports, which {needs(schema.name, '25.03', schema.version)}",
         )
 
 
@@ -369,7 +370,7 @@ class _Probe(NamedTuple):
     routers: frozenset[str] = frozenset()
 
 
-def _taken_sources_of_probes(client: Client, changes: Changes) -> Iterator[str]:
+def _taken_sources_of_probes(client: Client, changes: Changes) -> Iterator[Diagnostic]:
     """OVN responds to ARP requests for the source address of health checks.
 
     If a host has this address, the others cannot reach it.
@@ -399,7 +400,7 @@ def _taken_sources_of_probes(client: Client, changes: Changes) -> Iterator[str]:
         yield from _taken_sources_in(switch, concerned, router_ports)
 
 
-def _taken_sources_in(switch: Row, probes: list[_Probe], router_ports: dict[str, Row]) -> Iterator[str]:
+def _taken_sources_in(switch: Row, probes: list[_Probe], router_ports: dict[str, Row]) -> Iterator[Diagnostic]:
     """Return a warning for each port of a switch that has the source address of a probe in this switch."""
     names = {port.name for port in switch.ports}
     probes_by_source: dict[str, list[_Probe]] = {}
@@ -413,11 +414,13 @@ def _taken_sources_in(switch: Row, probes: list[_Probe], router_ports: dict[str,
             routers = {router.name for router in router_port.referrers(ROUTER, "ports")} if router_port else set()
             checked_ports = [probe.port for probe in probes_by_source[source] if routers.isdisjoint(probe.routers)]
             if checked_ports:
-                yield (
-                    f'switch "{switch.name}": {source} is the source of health checks of port "{min(checked_ports)}", '
-                    f'and the address of port "{port.name}", '
-                    "which other hosts therefore cannot reach: OVN responds to ARP requests for it; "
-                    "use an address that no port has"
+                yield Diagnostic(
+                    "health_check_source_taken",
+                    f'switch "{switch.name}"',
+                    f'{source} is the source of health checks of port "{min(checked_ports)}", and the address '
+                    f'of port "{port.name}", which other hosts therefore cannot reach: OVN responds to ARP '
+                    "requests for it",
+                    "use an address that no port has",
                 )
 
 

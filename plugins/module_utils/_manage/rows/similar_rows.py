@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from ipaddress import ip_network
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import few
 from ..._base.ovsdb.client import Client
 from ..._ovn.tables.connection import listening_port
@@ -19,7 +20,7 @@ from .result import identity_label, options
 from .stored import row_of
 
 
-def similar_rows(client: Client, desired: Desired, current: Current) -> list[str]:
+def similar_rows(client: Client, desired: Desired, current: Current) -> list[Diagnostic]:
     """Return the warning for a row that does not exist yet, if there is a reason for one."""
     if desired.entity.parents and not current.parent:
         return []
@@ -67,14 +68,16 @@ def _is_subnet(new: str, existing: str) -> bool:
     return narrow.network_address in wide and narrow.prefixlen >= wide.prefixlen
 
 
-def _warning(desired: Desired, similar: Similar, rows: list[StoredRow]) -> str:
+def _warning(desired: Desired, similar: Similar, rows: list[StoredRow]) -> Diagnostic:
     entity = desired.entity
     labels = [f"{identity_label(entity, options(entity, row.values, {}))!r} (uuid {row.uuid})" for row in rows]
     remedy = "remove the old row with state: absent"
     if any(parent.option for parent in entity.parents):
         remedy += ". For an exclusive list, move the rows to the topology module with adopt and prune"
     likeness = "the same" if similar.likeness in (Likeness.EQUAL, Likeness.SAME_MATCH) else "an overlapping"
-    return (
-        f"{desired}: added beside {few(sorted(labels))} with {likeness} {similar.options[0]}, which stays in effect. "
-        f"If you meant to replace it, {remedy}. If you want both, set additional: true"
+    return Diagnostic(
+        "similar_row",
+        str(desired),
+        f"added beside {few(sorted(labels))} with {likeness} {similar.options[0]}, which stays in effect.",
+        f"If you meant to replace it, {remedy}. If you want both, set additional: true",
     )

@@ -8,8 +8,9 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Container, Iterable
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client
-from ..._ovn.tables.nearest import hint
+from ..._ovn.tables.nearest import suggestion
 from .desired import Desired
 
 _VARIABLE = re.compile(r"\^([\w.-]+)")
@@ -17,7 +18,7 @@ _VARIABLE = re.compile(r"\^([\w.-]+)")
 
 def missing_variables(
     client: Client, rows: Iterable[tuple[str, Desired]], own: Collection[str] = (), removed: Container[str] = ()
-) -> list[str]:
+) -> list[Diagnostic]:
     """Return a warning for each variable in `vips` without a value on any chassis.
 
     :param rows: rows with their paths, which precede the option.
@@ -43,5 +44,5 @@ def missing_variables(
     for name, path in used.items():
         if name not in known:
             problem = f'no chassis has the template variable "{name}", so OVN ignores the address'
-            warnings.append(f"{path}vips: {problem}{hint(name, known)}")
+            warnings.append(Diagnostic("template_variable_missing", f"{path}vips", problem, suggestion(name, known)))
     return warnings

@@ -7,16 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator
 
+from ..._base.diagnostic import SHOWN, Diagnostic
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Ref
-from ..._ovn.tables.nearest import hint
+from ..._ovn.tables.nearest import suggestion
 from ..._ovn.tables.releases import older
 from ..._ovn.tables.text_references import TEXT_REFERENCES
 from .desired import Desired
 from .names import NameSearch, name_of, scan
-
-_SHOWN = 20  # maximum number of warnings
 
 
 def text_references(
@@ -56,19 +55,17 @@ class TextNames(NameSearch):
         uuids = self.found(self.results)
         return [wanted for wanted in self._options if all(uuid in removed for uuid in uuids.get(wanted, ()))]
 
-    def warnings(self, client: Client, removed: Container[str] = ()) -> list[str]:
+    def warnings(self, client: Client, removed: Container[str] = ()) -> list[Diagnostic]:
         """Return a warning for each of them, with the most similar name."""
         missing = self.missing(removed)
-        shown = missing[:_SHOWN]
-        existing: dict[Ref, list[str]] = {ref: [] for ref, _name in shown}
+        existing: dict[Ref, list[str]] = {ref: [] for ref, _name in missing}
         for ref, rows in zip(existing, client.select(*map(scan, existing))):
             existing[ref] += [name_of(ref, row) or "" for row in rows if row["_uuid"][1] not in removed]
         warnings = []
-        for ref, name in shown:
+        for position, (ref, name) in enumerate(missing):
             problem = f'{_kind(ref)} "{name}" does not exist, so OVN ignores this value'
-            warnings.append(f"{self._options[ref, name]}: {problem}{hint(name, existing[ref])}")
-        if len(missing) > len(shown):
-            warnings.append(f"{len(missing) - len(shown)} more names of rows that do not exist")
+            remedy = suggestion(name, existing[ref] if position < SHOWN else ())  # the search is slow
+            warnings.append(Diagnostic("named_row_missing", self._options[ref, name], problem, remedy))
         return warnings
 
 

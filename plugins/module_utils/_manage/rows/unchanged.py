@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Conflict, InvalidValue, NotFound, OvsdbError, SchemaMismatch
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import Schema
@@ -20,8 +21,8 @@ from .current import Current
 from .desired import OTHERS, Desired, as_stored, desired, is_whole_map, valid_or_stored, without_removed_entries
 from .plan import Plan, Planner, with_complete_lists
 from .read import find
+from .validate import already_invalid
 
-KNOWN = "the existing row already has this problem"
 REFUSALS = (InvalidValue, SchemaMismatch, NotFound, Conflict)  # the errors with which checks refuse a row
 
 
@@ -81,3 +82,10 @@ def _changes(part: Desired, current: Current, schema: Schema) -> bool:
         return not schema.has_all(part.entity.table, part.columns) or Planner(part, current, schema).plan(True).changed
     except OvsdbError:
         return True
+
+
+def existing_problem(refusal: OvsdbError) -> Diagnostic:
+    """Return the warning that replaces a refusal, because the existing row has the refused value."""
+    place = ": ".join(filter(None, [*refusal.contexts, refusal.option]))
+    remedy = "; ".join(filter(None, [refusal.remedy, *refusal.notes]))
+    return already_invalid(place, refusal.problem, remedy)

@@ -10,6 +10,7 @@ from copy import copy
 from dataclasses import replace
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import InvalidValue, SchemaMismatch
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Children, Column, Entity, InvalidRow
@@ -117,7 +118,7 @@ def _check_choice(entity: Entity, column: Column, value: Any, schema: Schema) ->
             raise SchemaMismatch(problem, option=column.option, table=entity.table, column=column.name)
 
 
-def completed(desired: Desired, row: Optional[StoredRow], warnings: list[str]) -> Desired:
+def completed(desired: Desired, row: Optional[StoredRow], warnings: list[Diagnostic]) -> Desired:
     """Return the desired row with the values that the rules of the declaration add.
 
     :param row: the current row, if it exists.
@@ -143,7 +144,7 @@ def completed(desired: Desired, row: Optional[StoredRow], warnings: list[str]) -
             raise InvalidValue(
                 e.problem, option=e.option, remedy=e.remedy, table=entity.table, object=str(desired)
             ) from e
-        warnings.append(f"{desired}: {e}; the existing row already has this problem")
+        warnings.append(already_invalid(e.option or "", e.problem, e.remedy or "").within(str(desired)))
         return desired
     return desired if columns == desired.columns else replace(desired, columns=columns)
 
@@ -219,3 +220,9 @@ def refuse_incomplete(desired: Desired, values: Container[str], schema: Schema, 
             table=entity.table,
             object=str(desired),
         )
+
+
+def already_invalid(place: str, problem: str, remedy: str = "") -> Diagnostic:
+    """Return the warning about a problem that would be an error in a new row."""
+    remedy = "; ".join(filter(None, [remedy, "the existing row already has this problem"]))
+    return Diagnostic("existing_row_invalid", place, problem, remedy)

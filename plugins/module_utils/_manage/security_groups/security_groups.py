@@ -90,7 +90,7 @@ def port_groups(groups: Mapping[str, Any], prefix: str, notices: Notices, always
     mistakes.raise_if_any()
     check_tracking(ports_of, traffic, notices)
     if rows and not members:
-        notices.add("no security group has a port, so nothing is filtered", prefix)
+        notices.add("input_without_effect", "no security group has a port, so nothing is filtered", prefix)
     if rows:
         rows.append({"name": prefix, "ports": [*members], "acls": _default_deny(prefix, always_sent)})
     return rows

@@ -66,7 +66,11 @@ def _check_peers(untracked: Traffic, tracked: Traffic, port: str, notices: Notic
             remedy="set stateful to the same value in all rules for these packets",
         )
     if any(isinstance(peer, dict) for peer in (*untracked.peers, *tracked.peers)):
-        notices.add("rules with stateful=false and others drop replies if they apply to the same addresses", groups)
+        notices.add(
+            "stateless_rules_drop_replies",
+            "rules with stateful=false and others drop replies if they apply to the same addresses",
+            groups,
+        )
 
 
 def _same_packets(untracked: Traffic, tracked: Traffic) -> bool:

@@ -12,6 +12,7 @@ from functools import partial
 from itertools import chain
 from typing import Any, Callable, NamedTuple, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Conflict, GuardFailed, InvalidValue
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import Done, commit
@@ -33,7 +34,7 @@ class TopologyOutcome:
     """The plans that a task has carried out, or would in check mode."""
 
     plans: list[TreePlan]
-    warnings: list[str] = field(default_factory=list)  # rows without the intended effect
+    warnings: list[Diagnostic] = field(default_factory=list)  # rows without the intended effect
     written: dict[str, set[str]] = field(default_factory=dict)  # the uuids of created and changed rows, by table
 
     @property

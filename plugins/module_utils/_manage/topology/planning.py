@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import SchemaMismatch, few
 from ..._base.ovsdb.client import Client, guard_existence
 from ..._base.ovsdb.schema import Schema
@@ -83,7 +84,7 @@ class _Planning:
         self._outside_references: dict[tuple[Ref, str], str] = {}  # each with its path
         self._outside_rows: set[tuple[str, str]] = set()  # table and uuid of the rows that they lead to
         self._text_names = TextNames([])
-        self._suspect_warnings: list[str] = []
+        self._suspect_warnings: list[Diagnostic] = []
 
     def check_release(self) -> None:
         """Fail if the server lacks a table or column."""
@@ -237,7 +238,11 @@ class _Planning:
         reports_interruptions = is_network and (ownership.derived or ownership.restored)
         if self._plan.stopped_ports and not reports_interruptions:
             self._current.warnings.append(
-                f"prune removes ports that are up, so their traffic stops: {few(self._plan.stopped_ports)}"
+                Diagnostic(
+                    "prune_removes_running_ports",
+                    "",
+                    f"prune removes ports that are up, so their traffic stops: {few(self._plan.stopped_ports)}",
+                )
             )
         if ownership.derived or (is_network and self._plan.empties_owner):
             return
@@ -288,7 +293,7 @@ class _Planning:
         ]
         return plan
 
-    def _missing_template_variables(self) -> list[str]:
+    def _missing_template_variables(self) -> list[Diagnostic]:
         written: list[str] = []
         for node in self._plan.nodes:
             written += node.desired.columns.get("variables", {})
@@ -321,7 +326,7 @@ def _check_release(kind: Kind, rows: list[Node], schema: Schema, problems: Probl
                 del node.branches[branch]  # an empty list needs no column
 
 
-def _check_suspects(node: Node, problems: Problems, restoring: bool) -> Iterator[str]:
+def _check_suspects(node: Node, problems: Problems, restoring: bool) -> Iterator[Diagnostic]:
     """Report the invalid values that a row would get, and return warnings about those that it has.
 
     :param restoring: the document is a backup, so the row had its values at that time.
@@ -332,11 +337,15 @@ def _check_suspects(node: Node, problems: Problems, restoring: bool) -> Iterator
         path = f"{node.path}.{suspect.option}"
         if suspect in refused and _is_harmless_name(node, suspect):
             if suspect.value:
-                yield f"{path}: {suspect.explanation}"
+                yield Diagnostic("name_not_canonical", path, suspect.explanation)
         elif suspect in refused:
             problems.add(path, suspect.explanation)
         elif suspect.explanation:
-            yield f"{path}: {suspect.explanation}; the database already contains this value, which remains"
+            yield Diagnostic(
+                "existing_row_invalid",
+                path,
+                f"{suspect.explanation}; the database already contains this value, which remains",
+            )
     for suspect in ignored(node.kind.entity, node.suspects, values or {}):
         yield _ignored_spelling(node, suspect)
 
@@ -350,11 +359,11 @@ def _is_harmless_name(node: Node, suspect: SuspectValue) -> bool:
     return node.kind.entity.table in ("Port_Group", "Address_Set")
 
 
-def _ignored_spelling(node: Node, suspect: SuspectValue) -> str:
+def _ignored_spelling(node: Node, suspect: SuspectValue) -> Diagnostic:
     stored = _with_key(suspect.key, suspect.value)
     canonical = _with_key(suspect.written_key, suspect.written)
     problem = f'OVN does not read "{stored}", which the database already contains'
-    return f'{node.path}.{suspect.option}: {problem}; write "{canonical}"'
+    return Diagnostic("spelling_ignored", f"{node.path}.{suspect.option}", problem, f'write "{canonical}"')
 
 
 def _with_key(key: Optional[str], value: Any) -> str:

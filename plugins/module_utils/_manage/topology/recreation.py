@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any, cast
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import OvsdbError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema, is_uuid
@@ -39,7 +40,7 @@ class _RowsOutside(ExpectedRows):
         return is_uuid(uuid)
 
 
-def recreation_warnings(client: Client, document: dict[str, Any]) -> list[str]:
+def recreation_warnings(client: Client, document: dict[str, Any]) -> list[Diagnostic]:
     """Name the rows that the `topology` module would refuse to create. They may refer to rows outside the export."""
     empty = cast("Client", _EmptyDatabase(client.schema))
     matches = Matches()
@@ -53,7 +54,12 @@ def recreation_warnings(client: Client, document: dict[str, Any]) -> list[str]:
         plan_topology(empty, roots, Ownership(), _RowsOutside(), {})
     except OvsdbError as e:
         reasons = (e.details or e.message).splitlines()
-        return [f"the export cannot recreate this row until you correct it: {reason}" for reason in reasons]
+        return [
+            Diagnostic(
+                "export_not_recreatable", "", f"the export cannot recreate this row until you correct it: {reason}"
+            )
+            for reason in reasons
+        ]
     return []
 
 

@@ -8,14 +8,14 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable
 
+from ..._base.diagnostic import SHOWN, Diagnostic
 from ..._base.ovsdb.client import MANY, Client, Select
-from ..tables.nearest import hint
+from ..tables.nearest import suggestion
 from .parser import excerpt
 
 _PORT = re.compile(r'"([^"\\]+)"')  # in matches, only ports are strings
 _GATEWAY = "cr-"  # the prefix of the name that the gateway of a router port has
 _TABLES = ("Logical_Router_Port", "Logical_Switch_Port")  # the smaller one first
-_SHOWN = 20
 
 
 class NamedPorts:
@@ -32,7 +32,7 @@ class NamedPorts:
         for name in _PORT.findall(text):
             self._matches.setdefault(name, place)
 
-    def warnings(self, client: Client, own: Collection[tuple[str, str]]) -> list[str]:
+    def warnings(self, client: Client, own: Collection[tuple[str, str]]) -> list[Diagnostic]:
         """Return a warning for each port that neither the database nor the task contains."""
         created = {name for table, name in own if table in _TABLES}
         missing = _not_among(self._matches, created)
@@ -45,13 +45,13 @@ class NamedPorts:
                 return []
 
         known = [*created, *_names(client, [Select(table, (), ("name",)) for table in _TABLES])]
-        messages = []
-        for name in missing[:_SHOWN]:
+        warnings = []
+        for position, name in enumerate(missing):
             where, text = self._matches[name]
-            messages.append(
-                f'{where}"{excerpt(text)}": there is no port "{name}", so it cannot match{hint(name, known)}'
-            )
-        return messages
+            message = f'there is no port "{name}", so it cannot match'
+            remedy = suggestion(name, known if position < SHOWN else ())  # the search is slow
+            warnings.append(Diagnostic("match_port_missing", f'{where}"{excerpt(text)}"', message, remedy))
+        return warnings
 
 
 def _port_of(name: str) -> str:

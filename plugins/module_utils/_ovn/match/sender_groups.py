@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client, Select
 from .locality import BOUND, sender_groups
 from .simplify import Term, simplified
@@ -32,16 +33,21 @@ class SenderGroups:
             if row["name"] in self._shared or row["name"] not in types:
                 self._shared.update((row["name"], row["_uuid"][1]))
 
-    def warnings(self, expression: Expression) -> list[str]:
+    def warnings(self, expression: Expression) -> list[Diagnostic]:
         """Return a warning for each port group of senders that matters between two workloads."""
         warnings = []
         local = self._between_workloads(expression, without=None)
         for group in sender_groups(expression):
             if self._between_workloads(expression, without=group) != local:
                 warnings.append(
-                    f"in the direction to-lport, inport == @{group} does not match if the sender is on another chassis "
-                    f"than the receiver; write (ip4.src == ${group}_ip4 || ip6.src == ${group}_ip6) instead, "
-                    "and give the senders port_security"
+                    Diagnostic(
+                        "match_sender_group",
+                        "",
+                        f"in the direction to-lport, inport == @{group} does not match if the sender is on another "
+                        "chassis than the receiver",
+                        f"write (ip4.src == ${group}_ip4 || ip6.src == ${group}_ip6) instead, and give the senders "
+                        "port_security",
+                    )
                 )
         return warnings
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client, Select
 from ..tables.syntax import kind
 from .lexer import SET
@@ -28,7 +29,7 @@ class SetTypes:
                 if isinstance(constant, Name) and constant.kind == SET and comparison.field.width in _KINDS:
                     self._needed.setdefault(constant.name, {}).setdefault(_KINDS[comparison.field.width], label)
 
-    def warnings(self, client: Client, own: Mapping[str, Sequence[str]]) -> Iterator[str]:
+    def warnings(self, client: Client, own: Mapping[str, Sequence[str]]) -> Iterator[Diagnostic]:
         """Return a warning for each address set that does not fit a match.
 
         :param own: the addresses of the sets that the task itself writes.
@@ -47,7 +48,8 @@ class SetTypes:
             actual = kind(known[name][0])
             for wanted, label in needed.items():
                 if wanted != actual:
-                    yield (
-                        f"{label}: the address set {name} contains {actual}, but the match needs {wanted}; "
-                        "OVN skips the rule"
+                    yield Diagnostic(
+                        "match_address_set_type",
+                        label,
+                        f"the address set {name} contains {actual}, but the match needs {wanted}; OVN skips the rule",
                     )

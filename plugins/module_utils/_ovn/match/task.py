@@ -9,6 +9,7 @@ import re
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import InvalidValue, SchemaMismatch
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema
@@ -31,7 +32,6 @@ _OF_ROUTERS = ("Logical_Router_Policy", "NAT")
 _GROUP_SETS = ("_ip4", "_ip6")  # suffixes of the address sets that OVN creates for each port group
 _MONITOR = (_SETS, "svc_monitor_mac")  # ovn-northd creates this set in the Southbound
 _SINGLY = 16  # up to this number of names, each gets its own select
-_SHOWN = 20  # warnings
 _SET_OR_GROUP = re.compile(r"([$@])([A-Za-z_.][A-Za-z_.0-9]*)")
 
 Name = tuple[str, str]  # a table and the name of a row
@@ -49,7 +49,7 @@ class Matches:
     """The checks of a task's matches. It stores their warnings and names, but not the matches."""
 
     def __init__(self) -> None:
-        self._warnings: list[str] = []
+        self._warnings: list[Diagnostic] = []
         self._names: dict[Name, str] = {}  # with the option that first uses each
         # port groups without whose ports OVN would skip a match, with the first such match
         self._needing_ports: dict[str, str] = {}
@@ -90,12 +90,15 @@ class Matches:
             ) from e
         if expression is None:
             self._warnings.append(
-                f'{where}"{excerpt(text)}" contains template variables and was not checked; '
-                "only ovn-controller can expand them"
+                Diagnostic(
+                    "match_not_checked",
+                    f'{where}"{excerpt(text)}"',
+                    "contains template variables and was not checked; only ovn-controller can expand them",
+                )
             )
             return
         label = f'{where}"{excerpt(text)}"'
-        doubts = [f"{label}: {warning}" for warning in warnings(expression, direction, in_router)]
+        doubts = [warning.within(label) for warning in warnings(expression, direction, in_router)]
         self._warnings += doubts
         if direction == "to-lport" and sender_groups(expression):
             self.with_sender_groups[label] = expression
@@ -150,7 +153,7 @@ class Matches:
         own: Collection[Name] = (),
         members: Optional[Mapping[Name, Sequence[str]]] = None,
         port_types: Optional[Mapping[str, str]] = None,
-    ) -> list[str]:
+    ) -> list[Diagnostic]:
         """Return the warnings about all matches.
 
         :param own: names of rows that the task itself creates.
@@ -165,24 +168,34 @@ class Matches:
         for table, name in foreign:
             if not _is_among((table, name), existing):
                 label = self._names[table, name]
-                messages.append(f"{label}: there is no {_KINDS[table]} {name}; OVN skips the rule until it exists")
+                messages.append(
+                    Diagnostic(
+                        "match_set_missing",
+                        label,
+                        f"there is no {_KINDS[table]} {name}; OVN skips the rule until it exists",
+                    )
+                )
 
         groups = [name for name in self._needing_ports if (_GROUPS, name) in own or (_GROUPS, name) in existing]
         for name in _empty(client, groups, members):
             label = self._needing_ports[name]
-            messages.append(f"{label}: port group {name} has no ports; OVN skips the whole rule until it has one")
+            messages.append(
+                Diagnostic(
+                    "match_port_group_empty",
+                    label,
+                    f"port group {name} has no ports; OVN skips the whole rule until it has one",
+                )
+            )
 
         sets = {name: addresses for (table, name), addresses in members.items() if table == _SETS}
         messages += self._set_types.warnings(client, sets)
         messages += self._ports.warnings(client, own)
         messages += self._about_senders(client, members, port_types or {})
-        if len(messages) > _SHOWN:
-            return [*messages[:_SHOWN], f"{len(messages) - _SHOWN} more warnings about matches"]
         return messages
 
     def _about_senders(
         self, client: Client, members: Mapping[Name, Sequence[str]], port_types: Mapping[str, str]
-    ) -> Iterator[str]:
+    ) -> Iterator[Diagnostic]:
         if not self.with_sender_groups:
             return
         from .sender_groups import SenderGroups
@@ -191,7 +204,7 @@ class Matches:
         senders = SenderGroups(client, groups, port_types)
         for label, expression in self.with_sender_groups.items():
             for warning in senders.warnings(expression):
-                yield f"{label}: {warning}"
+                yield warning.within(label)
 
 
 def form_of(text: str) -> str:

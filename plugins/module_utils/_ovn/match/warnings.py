@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator
 from typing import Optional
 
+from ..._base.diagnostic import Diagnostic
 from .check import check
 from .fields import OMITTED
 from .lexer import GROUP
@@ -22,47 +23,57 @@ _EXEMPT_NAMES = re.compile(r"icmp6|\bnd|\bmld")
 _ACTIONS_ONLY = ("icmp4.frag_mtu", "icmp6.frag_mtu")
 
 
-def warnings(expression: Expression, direction: Optional[str] = None, in_router: bool = False) -> Iterator[str]:
+def warnings(expression: Expression, direction: Optional[str] = None, in_router: bool = False) -> Iterator[Diagnostic]:
     """Return the warnings about a match.
 
     :param direction: `from-lport` or `to-lport`, for an ACL or a QoS rule.
     :param in_router: the match is that of a rule of a router.
     """
     if never(expression) and not isinstance(expression.tree, Truth):
-        yield "no packet can match, because its terms contradict each other"
+        yield Diagnostic("match_contradiction", "", "no packet can match, because its terms contradict each other")
     has_outport = False
     for cmp in expression.comparisons:
         name = cmp.field.name
         has_outport = has_outport or name == "outport"
         if name in _ACTIONS_ONLY:
-            yield f"a match with {name} crashes ovn-controller; remove it"
+            yield Diagnostic("match_crashes_ovn", "", f"a match with {name} crashes ovn-controller", "remove it")
         if name in OMITTED:
-            yield (
-                f"OVN does not compare {name}, so the rule applies to packets with any value; remove it, "
-                "and select the packets by address, protocol or port"
+            yield Diagnostic(
+                "match_field_ignored",
+                "",
+                f"OVN does not compare {name}, so the rule applies to packets with any value",
+                "remove it, and select the packets by address, protocol or port",
             )
         if cmp.relation not in ("==", "!=") and isinstance(cmp.constants[0], Name):
-            yield (
-                f"{cmp.relation} with an address set crashes OVN's parser if the set contains a network; "
-                f"compare {name} with a single address"
+            yield Diagnostic(
+                "match_crashes_ovn",
+                "",
+                f"{cmp.relation} with an address set crashes OVN's parser if the set contains a network",
+                f"compare {name} with a single address",
             )
     if in_router:
         for group in _groups(expression):
-            yield (
-                "routers do not know port groups, so OVN skips the whole rule; "
-                f"compare addresses with ${group}_ip4 or ${group}_ip6 instead of @{group}"
+            yield Diagnostic(
+                "match_port_group_in_router",
+                "",
+                "routers do not know port groups, so OVN skips the whole rule",
+                f"compare addresses with ${group}_ip4 or ${group}_ip6 instead of @{group}",
             )
     if direction == "to-lport" and Dependence.PACKET_MARK in dependences(
         expression, is_egress=True, loses_inport=False
     ):
-        yield (
-            f"{Dependence.PACKET_MARK.value}, so it is 0 for senders there; "
-            "compare the addresses and ports of the packets that get the mark instead"
+        yield Diagnostic(
+            "match_packet_mark",
+            "",
+            f"{Dependence.PACKET_MARK.value}, so it is 0 for senders there",
+            "compare the addresses and ports of the packets that get the mark instead",
         )
     if has_outport and direction == "from-lport":
-        yield (
-            "outport is not known yet in the direction from-lport, so it cannot match; use inport, "
-            "or the direction to-lport"
+        yield Diagnostic(
+            "match_outport_unknown",
+            "",
+            "outport is not known yet in the direction from-lport, so it cannot match",
+            "use inport, or the direction to-lport",
         )
 
 

@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from typing import Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema
 from .read import Row, native_rows, rows_of
@@ -25,7 +26,7 @@ def permitted(schema: Schema, permissions: list[Row]) -> Optional[bool]:
     return bool(permissions) if TABLE in schema.tables() else None
 
 
-def cannot_learn(northbound: Client, southbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[str]:
+def cannot_learn(northbound: Client, southbound: Client, rows: Mapping[str, Collection[str]]) -> Iterator[Diagnostic]:
     """Return a warning for each written router that cannot learn routes.
 
     :param rows: the uuids of the written rows by table.
@@ -34,7 +35,10 @@ def cannot_learn(northbound: Client, southbound: Client, rows: Mapping[str, Coll
     learning = [row["name"] for row in routers if row["options"].get("dynamic-routing") == "true"]
     if learning and permitted(southbound.schema, native_rows(southbound, PERMISSIONS)[0]) is False:
         for name in learning:
-            yield (
-                f"Logical_Router {name}: options: dynamic-routing: with role-based access control, "
-                f"this release does not let chassis write the routes that they learn; {REMEDY}"
+            yield Diagnostic(
+                "routes_not_learned",
+                f"Logical_Router {name}",
+                "options: dynamic-routing: with role-based access control, this release does not let chassis "
+                "write the routes that they learn",
+                REMEDY,
             )

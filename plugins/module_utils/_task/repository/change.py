@@ -25,8 +25,9 @@ from ..._ovn.southbound.ports import find_ports
 from ..._ovn.southbound.responsive import unresponsive_chassis, wait_for_others
 from ..._ovn.southbound.unconnected import unconnected
 from ..manage_document import allowed_interruptions, result_of
-from ..module import southbound, warn
+from ..module import southbound
 from ..time_limit import WorkTooLong
+from ..warning_module import warn
 from .task import RepositoryTask
 
 _PATIENCE = 15  # seconds; a running chassis answers within one

@@ -81,7 +81,8 @@ def _described(task: RepositoryTask, plan: RepositoryPlan) -> Result:
 def _owner_result(task: RepositoryTask, owner: str, change: OwnerChange) -> Result:
     header = f"network {owner}" if change.outcome.plans[-1].ownership.derived else f"topology of {owner}"
     result = result_of(task.module, change.outcome, change.record, header)
-    return {**result, "owner": owner, "is_staged": change.is_staged, "advice": change.warnings}
+    advice = [warning.to_result() for warning in change.warnings]
+    return {**result, "owner": owner, "is_staged": change.is_staged, "advice": advice}
 
 
 def find_backups(task: RepositoryTask) -> Result:

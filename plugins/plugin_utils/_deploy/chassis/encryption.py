@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 
 
@@ -23,13 +24,23 @@ def encryption_report(
     warnings = []
     if is_unknown_site:
         warnings.append(
-            "ovn_ipsec is true, but this run did not turn encryption on, because the inventory lacks the ovn_central "
-            "or ovn_chassis group. Add both groups, or prepare all chassis and set ipsec with the nb_global module."
+            Diagnostic(
+                "encryption_not_enabled",
+                "",
+                "ovn_ipsec is true, but this run did not turn encryption on, because the inventory lacks the "
+                "ovn_central or ovn_chassis group.",
+                "Add both groups, or prepare all chassis and set ipsec with the nb_global module.",
+            )
         )
     elif unprepared:
         warnings.append(
-            "ovn_ipsec is true, but this run did not turn encryption on, because it did not prepare "
-            f"{few(unprepared)}. If the tunnels are not encrypted yet, run it again for all chassis."
+            Diagnostic(
+                "encryption_not_enabled",
+                "",
+                "ovn_ipsec is true, but this run did not turn encryption on, because it did not prepare "
+                f"{few(unprepared)}.",
+                "If the tunnels are not encrypted yet, run it again for all chassis.",
+            )
         )
     failures = [result for result in results if result.get("failed") or result.get("unreachable")]
     refusals = []

@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.problems import group_of
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import leads
 
@@ -199,8 +200,11 @@ def _find_unresponsive(database: str, seen: Mapping[str, Mapping[str, Any]], res
         if member["running"] and member["storage"] == "clustered" and member["sid"][:4] in silent:
             result["restart"].append(host)
             result["warnings"].append(
-                f"{database}: the server on {host} is running, but does not respond to its leader. "
-                "It will be restarted."
+                Diagnostic(
+                    "server_unresponsive",
+                    database,
+                    f"the server on {host} is running, but does not respond to its leader. It will be restarted.",
+                )
             )
 
 
@@ -228,15 +232,21 @@ def _check_size(
             "northbound.ovn.remove removes OVN from all hosts."
         )
         return
-    members = f"{database}: {count} members ({', '.join(addresses)}) in the group {group_of(database)}"
+    members = f"{count} members ({', '.join(addresses)}) in the group {group_of(database)}"
     if count > max(_SIZES):
         if changing:
-            result["refusals"].append(f"{members}: every write waits for a majority. Use 1, 3 or 5.")
+            result["refusals"].append(f"{database}: {members}: every write waits for a majority. Use 1, 3 or 5.")
         return
-    message = f"{members}: an even number survives no more failures than {count - 1}. Use {count - 1} or {count + 1}."
-    # A cluster that grows from one to three members, or from three to five, has an even number on the way: a warning is
-    # enough.
-    result["warnings" if grown else "refusals"].append(message)
+    even = Diagnostic(
+        "even_cluster_size",
+        database,
+        f"{members}: an even number survives no more failures than {count - 1}.",
+        f"Use {count - 1} or {count + 1}.",
+    )
+    if grown:  # a cluster that grows from one to three members, or from three to five, has an even number on the way
+        result["warnings"].append(even)
+    else:
+        result["refusals"].append(even.text)
 
 
 def _join(

@@ -221,7 +221,7 @@ def _plan_next_deploy(
     result["notes"] += [f"{database}: {host} leaves the cluster." for host in result["leave"]]
     result["notes"] += [f"{database}: the dead server {sid} will be removed." for sid in result["remove"]]
     result["notes"] += [f"{database}: {host} joins the cluster at {staying[host]}." for host in joining]
-    result["notes"] += then["warnings"]
+    result["notes"] += [warning.text for warning in then["warnings"]]
     unnamed = [host for host in joining if host not in hosts]
     if unnamed and not (operation == "replace" and any(host not in after for host in hosts)):
         raise _Refused(

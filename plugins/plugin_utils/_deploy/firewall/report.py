@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 
 _SHOWN = 10  # addresses
@@ -23,14 +24,14 @@ def firewall_report(
     firewalls: Optional[Mapping[str, Mapping[str, Any]]] = None,
     unknown: Sequence[str] = (),
     unfiltered: Sequence[str] = (),
-) -> dict[str, list[str]]:
+) -> dict[str, list[Any]]:
     """Return notes about the results of the modules firewall, port_guard and packages. Each can have been skipped.
 
     :param unknown: the hosts for which no port could be opened.
     :param unfiltered: the hosts whose databases were running without a filter, and still are.
     """
     notes: list[str] = []
-    warnings: list[str] = []
+    warnings: list[Diagnostic] = []
     for host in hosts:
         would_install = check_mode and packages[host].get("changed", False)
         notes += _guard_notes(host, guards[host], would_install)
@@ -48,14 +49,14 @@ def firewall_report(
 
 def filter_extension_report(
     results: Sequence[Mapping[str, Any]], tolerates_errors: bool, expects_filters: bool = False
-) -> dict[str, list[str]]:
+) -> dict[str, list[Any]]:
     """Warn about the database hosts that could not block the chassis of this run.
 
     :param results: a loop of the port_guard module over these hosts.
     :param tolerates_errors: whether a failed module is only a warning. The play may have no rights on these hosts.
     :param expects_filters: whether the databases must be running by now, so that a missing filter is a risk.
     """
-    warnings: list[str] = []
+    warnings: list[Diagnostic] = []
     if expects_filters:
         warnings += _unfiltered_warnings([result["item"] for result in results if result.get("had_rules") is False])
     refusals = []
@@ -73,27 +74,36 @@ def filter_extension_report(
             continue
         host = result["item"]
         warnings.append(
-            f"{host} may not refuse the chassis of this run at its databases: {reason}. "
-            f"Correct this, and run the playbook again, including {host}."
+            Diagnostic(
+                "filter_not_extended",
+                host,
+                f"may not refuse the chassis of this run at its databases: {reason}.",
+                f"Correct this, and run the playbook again, including {host}.",
+            )
         )
     return {"warnings": warnings, "refusals": refusals}
 
 
-def _unfiltered_warnings(hosts: Sequence[str]) -> Iterator[str]:
+def _unfiltered_warnings(hosts: Sequence[str]) -> Iterator[Diagnostic]:
     if hosts:
-        yield (
-            f"Any chassis can write the whole Southbound, because the database ports of {few(sorted(hosts))} have no "
-            "filter. Add chassis that need these ports, such as Incus hosts, to the ovn_clients group. Then run the "
-            "ovn_firewall role once on all hosts. To do without a filter, set ovn_firewall_refuse: nobody."
+        yield Diagnostic(
+            "database_ports_unfiltered",
+            "",
+            f"Any chassis can write the whole Southbound, because the database ports of {few(sorted(hosts))} "
+            "have no filter.",
+            "Add chassis that need these ports, such as Incus hosts, to the ovn_clients group. Then run the "
+            "ovn_firewall role once on all hosts. To do without a filter, set ovn_firewall_refuse: nobody.",
         )
 
 
-def _kept_warnings(host: str, guard: Mapping[str, Any]) -> Iterator[str]:
+def _kept_warnings(host: str, guard: Mapping[str, Any]) -> Iterator[Diagnostic]:
     if guard.get("kept"):
-        yield (
-            f"{host} still admits {few(guard['kept'], _SHOWN)} to its databases, although the settings of this play "
-            "do not. Run the ovn_firewall role to remove the rules. If the access is intended, set "
-            "ovn_firewall_clients in the inventory."
+        yield Diagnostic(
+            "filter_admits_more",
+            host,
+            f"still admits {few(guard['kept'], _SHOWN)} to its databases, although the settings of this play do not.",
+            "Run the ovn_firewall role to remove the rules. If the access is intended, set ovn_firewall_clients "
+            "in the inventory.",
         )
 
 

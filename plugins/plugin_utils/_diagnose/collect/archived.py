@@ -37,7 +37,7 @@ def archived_databases(file: object) -> dict[str, Any]:
         contents = read_contents(path, needed=DATABASES.values())
     except InvalidValue as e:
         return _refused(e)
-    return {**_accepted(path, contents), "outdated": contents.warnings}
+    return {**_accepted(path, contents), "outdated": [warning.text for warning in contents.warnings]}
 
 
 def _absolute(file: object) -> str:

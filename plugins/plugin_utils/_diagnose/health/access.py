@@ -19,11 +19,13 @@ def check_port_filters(report: HealthReport, site: CheckedSite) -> None:
         if host not in (*inventory.central, *inventory.interconnect) or host in site.reinstalled_hosts:
             continue
         if state.lacks_filter and inventory.variables[host].get("ovn_firewall_refuse") != "nobody":
-            text = (
-                "the database ports have no filter, so any chassis can write the whole Southbound. Add chassis that "
-                "need these ports to the ovn_clients group, and run the ovn_firewall role or deploy."
+            text = "the database ports have no filter, so any chassis can write the whole Southbound."
+            remedy = (
+                "Add chassis that need these ports to the ovn_clients group, and run the ovn_firewall role or deploy."
             )
-            report.warning(About.FIREWALLS, text, host, commands=[playbook("deploy")])
+            report.warning(
+                "database_ports_unfiltered", About.FIREWALLS, text, host, remedy=remedy, commands=[playbook("deploy")]
+            )
 
 
 def check_chassis_certificates(report: HealthReport, site: CheckedSite) -> None:
@@ -35,8 +37,11 @@ def check_chassis_certificates(report: HealthReport, site: CheckedSite) -> None:
         if host not in inventory.chassis or host in entitled or certificate.authority not in own_cas:
             continue
         if certificate.opens_northbound and not is_true(inventory.variables[host].get("ovn_pki_northbound", False)):
-            text = (
-                "the certificate of this chassis opens the Northbound. If a program on the host needs that, add the "
-                "host to the ovn_clients group. Otherwise, run the ovn_pki role or deploy."
+            text = "the certificate of this chassis opens the Northbound."
+            remedy = (
+                "If a program on the host needs that, add the host to the ovn_clients group. Otherwise, run the "
+                "ovn_pki role or deploy."
             )
-            report.warning(About.CERTIFICATES, text, host, commands=[playbook("deploy")])
+            report.warning(
+                "chassis_has_full_access", About.CERTIFICATES, text, host, remedy=remedy, commands=[playbook("deploy")]
+            )

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import on_host
 
@@ -28,14 +29,22 @@ def check_announcements(report: HealthReport, site: CheckedSite) -> None:
     """Report sessions of BIRD that are down, and addresses that the fabric does not learn."""
     for host, speaker in _bird_speakers(site).items():
         if not speaker.running:
-            text = "BIRD does not respond, so the host announces nothing. Start ovn-bgp, or check its journal."
-            report.problem(About.BGP, text, host, commands=[on_host("systemctl", "start", "ovn-bgp")])
+            text = "BIRD does not respond, so the host announces nothing."
+            remedy = "Start ovn-bgp, or check its journal."
+            report.problem(
+                "routing_daemon_down",
+                About.BGP,
+                text,
+                host,
+                remedy=remedy,
+                commands=[on_host("systemctl", "start", "ovn-bgp")],
+            )
             continue
         report_lost_sessions(report, host, speaker)
         for routes in speaker.tables:
-            text = _fault_of_table(speaker, routes, site.advertised_prefixes.value)
-            if text:
-                report.warning(About.BGP, text, host)
+            fault = _fault_of_table(speaker, routes, site.advertised_prefixes.value)
+            if fault:
+                report.warning(fault.code, About.BGP, fault.message, host, remedy=fault.remedy)
 
 
 def report_lost_sessions(report: HealthReport, host: str, speaker: SpeakerState) -> None:
@@ -51,36 +60,46 @@ def report_lost_sessions(report: HealthReport, host: str, speaker: SpeakerState)
         else:
             remedy = "Check its address, AS number and password, and the session on the neighbor."
         reason = f" ({session.reason})" if session.reason else ""
-        report.problem(About.BGP, f"no BGP session with {session.neighbor}{reason}. {remedy}", host)
+        report.problem(
+            "bgp_session_down", About.BGP, f"no BGP session with {session.neighbor}{reason}.", host, remedy=remedy
+        )
 
 
-def _fault_of_table(speaker: SpeakerState, routes: KernelRoutes, advertised: Optional[Mapping[str, set[str]]]) -> str:
-    """Return what is wrong with a routing table; empty if nothing is.
+def _fault_of_table(
+    speaker: SpeakerState, routes: KernelRoutes, advertised: Optional[Mapping[str, set[str]]]
+) -> Optional[Diagnostic]:
+    """Return what is wrong with a routing table; `None` if nothing is.
 
     :param advertised: the prefixes that ovn-northd advertises, by routing table; `None` if they are unknown.
     """
     if advertised is not None:
         stale = set(routes.prefixes) - advertised.get(routes.table, set())
         if stale:
-            return (
-                f"routing table {routes.table} has old routes, such as {min(stale)}. Delete them: "
-                f"ip route flush table {routes.table} proto 84"
+            return Diagnostic(
+                "bgp_routes_stale",
+                "",
+                f"routing table {routes.table} has old routes, such as {min(stale)}.",
+                f"Delete them: ip route flush table {routes.table} proto 84",
             )
     if not routes.is_read:
-        return (
-            f"BIRD does not announce the router with the routing table {routes.table}. Add it to ovn_bgp_routers, "
-            "or run northbound.ovn.deploy again."
+        return Diagnostic(
+            "bgp_routes_not_announced",
+            "",
+            f"BIRD does not announce the router with the routing table {routes.table}.",
+            "Add it to ovn_bgp_routers, or run northbound.ovn.deploy again.",
         )
     announced: set[str] = set()
     for session in speaker.sessions:
         announced.update(session.announced)
     missing = [prefix for prefix in routes.prefixes if prefix.endswith(_HOST_ROUTES) and prefix not in announced]
     if missing and speaker.has_session:
-        return (
-            f"{few(missing)} not announced. Add their networks to `prefixes` in ovn_bgp_routers, "
-            "or a neighbor for their IP version."
+        return Diagnostic(
+            "bgp_routes_not_announced",
+            "",
+            f"{few(missing)} not announced.",
+            "Add their networks to `prefixes` in ovn_bgp_routers, or a neighbor for their IP version.",
         )
-    return ""
+    return None
 
 
 def check_enough_chassis(report: HealthReport, site: CheckedSite) -> None:
@@ -89,10 +108,11 @@ def check_enough_chassis(report: HealthReport, site: CheckedSite) -> None:
     chassis = registry.chassis if registry and registry.chassis else site.inventory.chassis
     if len(_bird_speakers(site)) > 1 and len(chassis) < _ENOUGH:
         text = (
-            "With only two chassis, no gateway moves if one of them loses all links, "
-            "since both believe that they are cut off. Add a third chassis."
+            "With only two chassis, no gateway moves if one of them loses all links, since both believe that they "
+            "are cut off."
         )
-        report.warning(About.BGP, text)
+        remedy = "Add a third chassis."
+        report.warning("gateways_fail_together", About.BGP, text, remedy=remedy)
 
 
 def count_sessions(report: HealthReport, site: CheckedSite) -> None:

@@ -55,11 +55,9 @@ def check_identities(report: HealthReport, site: CheckedSite) -> None:
     """Report hosts that use the same chassis name or tunnel address."""
     for key, shared_values in (("system-id", site.shared_system_ids), ("ovn-encap-ip", site.shared_encap_ips)):
         for shared in shared_values:
-            text = (
-                f"{few(shared.owners)} have the same {key}, {shared.value}, so the Southbound has only one of them. "
-                "Give each host its own."
-            )
-            report.problem(About.CHASSIS, text)
+            text = f"{few(shared.owners)} have the same {key}, {shared.value}, so the Southbound has only one of them."
+            remedy = "Give each host its own."
+            report.problem("chassis_identity_shared", About.CHASSIS, text, remedy=remedy)
 
 
 def check_faults_of_each_chassis(report: HealthReport, site: CheckedSite) -> None:
@@ -87,7 +85,7 @@ def _is_consequence(site: CheckedSite, host: str, fault: Fault) -> bool:
 
 def _report_fault(report: HealthReport, host: str, fault: Fault, gateways: _Gateways) -> None:
     if fault.code in (Code.INGRESS_FILTER_UNKNOWN, Code.BOOT_DEADLOCK):
-        report.warning(About.CHASSIS, fault, host)
+        report.fault(Severity.WARNING, About.CHASSIS, fault, host)
         return
     severity = Severity.PROBLEM
     if fault.network and fault.code in (Code.NO_LINK, Code.UPLINK_DOWN):
@@ -98,29 +96,43 @@ def _report_fault(report: HealthReport, host: str, fault: Fault, gateways: _Gate
         if can_move and not fault.commands:  # OVN does not notice that the gateway is cut off
             remedy = f"{fault.remedy.removesuffix('.')}. Until then, move its gateways."
             fault = replace(fault, remedy=remedy, commands=(playbook("drain_chassis", "-e", f"ovn_host={host}"),))
-    report.add(severity, _ABOUT.get(fault.code, About.CHASSIS), fault, host, cause=fault.stops is Stops.PACKETS)
+    report.fault(severity, _ABOUT.get(fault.code, About.CHASSIS), fault, host, cause=fault.stops is Stops.PACKETS)
 
 
 def _check_uplinks(report: HealthReport, host: str, chassis: ChassisState) -> None:
     """Warn of what does not stop a physical network yet, or may be intended."""
     for bridge in chassis.dropping:
-        text = f"A flow of {bridge} has dropped packets. Check whether this is intended: ovs-ofctl dump-flows {bridge}"
-        report.warning(About.INTERFACES, text, host)
+        text = f"A flow of {bridge} has dropped packets."
+        remedy = f"Check whether this is intended: ovs-ofctl dump-flows {bridge}"
+        report.warning("flow_drops_packets", About.INTERFACES, text, host, remedy=remedy)
     if chassis.forwards and not chassis.cut_off:
         for interface in chassis.no_link:
-            report.warning(About.INTERFACES, f"{interface} has no link. Check its cable and the switch port.", host)
+            report.warning(
+                "interface_without_link",
+                About.INTERFACES,
+                f"{interface} has no link.",
+                host,
+                remedy="Check its cable and the switch port.",
+            )
     for interface in chassis.no_lacp:
-        text = f"{interface} gets no LACP replies. Configure LACP on its switch port, or set bond: active-backup."
-        report.warning(About.INTERFACES, text, host)
+        text = f"{interface} gets no LACP replies."
+        remedy = "Configure LACP on its switch port, or set bond: active-backup."
+        report.warning("lacp_silent", About.INTERFACES, text, host, remedy=remedy)
     for port in chassis.shadowed:
-        text = f"A program or NAT rule has {port}, but host.forward leads it to OVN. Give one of them another port."
-        report.warning(About.INTERFACES, text, host)
+        text = f"A program or NAT rule has {port}, but host.forward leads it to OVN."
+        remedy = "Give one of them another port."
+        report.warning("forwarded_port_taken", About.INTERFACES, text, host, remedy=remedy)
     if chassis.uplinks_stopped:
-        text = (
-            "ovn-uplinks is not running, so a reload of the firewall or the network can take the uplinks down. "
-            "Start it."
+        text = "ovn-uplinks is not running, so a reload of the firewall or the network can take the uplinks down."
+        remedy = "Start it."
+        report.warning(
+            "uplink_service_stopped",
+            About.DAEMONS,
+            text,
+            host,
+            remedy=remedy,
+            commands=[on_host("systemctl", "start", "ovn-uplinks")],
         )
-        report.warning(About.DAEMONS, text, host, commands=[on_host("systemctl", "start", "ovn-uplinks")])
 
 
 def check_forwarded_ports(report: HealthReport, site: CheckedSite) -> None:
@@ -160,12 +172,15 @@ def check_mtu(report: HealthReport, site: CheckedSite) -> None:
         if mtu.too_large:
             text = (
                 f"interfaces of workloads have an MTU above {mtu.workloads}, so large packets to other chassis can "
-                f"be lost. Set the MTU of the workloads to {mtu.workloads}, or that of the underlay to "
+                "be lost."
+            )
+            remedy = (
+                f"Set the MTU of the workloads to {mtu.workloads}, or that of the underlay to "
                 f"{1500 + mtu.encapsulation} or more. controller_info lists the interfaces."
             )
-            report.warning(About.MTU, text, host)
+            report.warning("workload_mtu_too_large", About.MTU, text, host, remedy=remedy)
         elif mtu.largest > smallest.workloads:
-            report.warning(About.MTU, too_large_for_others, host)
+            report.warning("workload_mtu_too_large", About.MTU, too_large_for_others, host)
 
 
 def _describe_smaller_underlay(mtus: Mapping[str, ChassisMtu], smallest: ChassisMtu) -> str:
@@ -186,4 +201,4 @@ def check_offload(report: HealthReport, site: CheckedSite) -> None:
     )
     for host, chassis in site.chassis.ok.items():
         if chassis.offloads:
-            report.warning(About.CHASSIS, text, host)
+            report.warning("offload_prevented", About.CHASSIS, text, host)

@@ -52,21 +52,27 @@ def _check_instances(
     active = [host for host, daemon in instances.items() if daemon.is_active]
     all_on_standby = len(instances) == len(hosts) and {daemon.status for daemon in instances.values()} == {"standby"}
     if len(active) > 1:
-        text = f"{name} is active on {' and '.join(active)}. Connect all instances to the same Southbound."
-        report.problem(about, text)
+        text = f"{name} is active on {' and '.join(active)}."
+        remedy = "Connect all instances to the same Southbound."
+        report.problem("several_active_daemons", about, text, remedy=remedy)
     elif has_databases and active:
         report.state.append(f"{name} is active on {active[0]}")
     elif has_databases and all_on_standby:
-        text = (
-            f"No {name} is active, so {_EFFECT_OF_OUTAGE[name]}. "
-            f"Check its connections to the databases in /var/log/ovn/{name}.log."
-        )
-        report.problem(about, text)
+        text = f"No {name} is active, so {_EFFECT_OF_OUTAGE[name]}."
+        remedy = f"Check its connections to the databases in /var/log/ovn/{name}.log."
+        report.problem("no_active_daemon", about, text, remedy=remedy)
 
     for host, daemon in instances.items():
         if daemon.status not in ("active", "standby", "not connected", None):
             resume = on_host("ovn-appctl", "-t", name, "resume")
-            report.problem(about, f"{name} is {daemon.status}. Let it continue.", host, commands=[resume])
+            report.problem(
+                "daemon_paused",
+                about,
+                f"{name} is {daemon.status}.",
+                host,
+                remedy="Let it continue.",
+                commands=[resume],
+            )
         elif has_databases:
             _check_connections(report, host, name, daemon, any_is_active=bool(active))
 
@@ -74,18 +80,16 @@ def _check_instances(
 def _check_connections(report: HealthReport, host: str, name: str, daemon: DaemonState, any_is_active: bool) -> None:
     about = About(name)
     if daemon.status == "not connected":
-        text = (
-            f"{name} is not connected to the interconnection databases. "
-            "Check them, then run northbound.ovn.interconnect, which also accepts restored ones."
-        )
-        report.problem(about, text, host)
+        text = f"{name} is not connected to the interconnection databases."
+        remedy = "Check them, then run northbound.ovn.interconnect, which also accepts restored ones."
+        report.problem("daemon_disconnected", about, text, host, remedy=remedy)
     elif daemon.disconnected and any_is_active:
         fault = f"{name} is not connected to {' and '.join(daemon.disconnected)}"
         remedy = f"Check /var/log/ovn/{name}.log."
         if daemon.is_active:
-            report.problem(about, f"{fault}, so {_EFFECT_OF_OUTAGE[name]}. {remedy}", host)
+            report.problem("no_active_daemon", about, f"{fault}, so {_EFFECT_OF_OUTAGE[name]}.", host, remedy=remedy)
         else:
-            report.warning(about, f"{fault}, so it cannot take over. {remedy}", host)
+            report.warning("standby_daemon_unusable", about, f"{fault}, so it cannot take over.", host, remedy=remedy)
 
 
 def check_changes_reach_southbound(report: HealthReport, site: CheckedSite) -> None:
@@ -97,12 +101,13 @@ def check_changes_reach_southbound(report: HealthReport, site: CheckedSite) -> N
     rejections = [str(failure.message) for failure in timeouts if failure.table == "SB_Global"]
     if rejections:
         # The message of a module begins with its option, which the reader has not set.
-        report.problem(About.OVN_NORTHD, f"{rejections[0].removeprefix('wait: ').rstrip('.')}.")
+        report.problem("northd_rejects_rows", About.OVN_NORTHD, f"{rejections[0].removeprefix('wait: ').rstrip('.')}.")
     elif any(nb_cfg is not None for nb_cfg in site.changes.ok.values()):
         report.state.append("changes of the Northbound reach the Southbound")
     elif timeouts and _any_northd_is_active(site):
-        text = "ovn-northd has not applied a change within 30 seconds. Check its CPU usage and its log."
-        report.warning(About.OVN_NORTHD, text)
+        text = "ovn-northd has not applied a change within 30 seconds."
+        remedy = "Check its CPU usage and its log."
+        report.warning("northd_slow", About.OVN_NORTHD, text, remedy=remedy)
     elif any(failure.table == "NB_Global" for failure in timeouts):
         _report_stalled_changes(report)
     else:
@@ -114,9 +119,10 @@ def _report_stalled_changes(report: HealthReport) -> None:
         return
     text = (
         "Changes of the Northbound are stalled: a test change did not reach the Southbound in time, and no checked "
-        "host had an active ovn-northd. Check the other central hosts, and run this check again."
+        "host had an active ovn-northd."
     )
-    report.warning(About.OVN_NORTHD, text)
+    remedy = "Check the other central hosts, and run this check again."
+    report.warning("changes_stalled", About.OVN_NORTHD, text, remedy=remedy)
 
 
 def _describe_untested_changes(site: CheckedSite) -> str:
@@ -170,34 +176,39 @@ def check_daemons_of_each_host(report: HealthReport, site: CheckedSite) -> None:
             if daemon.running:
                 _check_running_daemon(report, site, host, name, daemon)
             elif not (has_details and name in ("ovn-controller", "ovs-vswitchd")):
-                commands = describe_silence(name, daemon.fault).commands
-                report.problem(About.DAEMONS, _describe_silent_daemon(site, name, daemon), host, commands=commands)
+                _report_silent_daemon(report, site, host, name, daemon)
         _check_settings(report, host, state)
         controller = daemons.get("ovn-controller")
         is_disconnected = controller and controller.running and controller.status != "connected"
         if is_disconnected and site.southbound_works and not has_details:
-            text = "ovn-controller is not connected to the Southbound. Check it with controller_info."
-            report.problem(About.DAEMONS, text, host)
+            text = "ovn-controller is not connected to the Southbound."
+            remedy = "Check it with controller_info."
+            report.problem("daemon_disconnected", About.DAEMONS, text, host, remedy=remedy)
 
 
-def _describe_silent_daemon(site: CheckedSite, name: str, daemon: DaemonState) -> str:
-    if name == "ovn-controller-vtep":  # it does not respond before it has been connected to both databases
-        return f"{name} is not running, or has not reached its databases yet. Start it, or check its log."
+def _report_silent_daemon(report: HealthReport, site: CheckedSite, host: str, name: str, daemon: DaemonState) -> None:
     silence = describe_silence(name, daemon.fault)
-    if name in _EFFECT_OF_OUTAGE:
+    text = f"{silence.text}."
+    remedy = silence.remedy
+    if name == "ovn-controller-vtep":  # it does not respond before it has been connected to both databases
+        text = f"{name} is not running, or has not reached its databases yet."
+        remedy = "Start it, or check its log."
+    elif name in _EFFECT_OF_OUTAGE:
         instances = _instances(site, name, _hosts_of_daemons(site)[name])
         if not any(instance.is_active for instance in instances.values()):
-            return f"{silence.text}, and no checked instance is active, so {_EFFECT_OF_OUTAGE[name]}. {silence.remedy}"
-    return f"{silence.text}. {silence.remedy}"
+            text = f"{silence.text}, and no checked instance is active, so {_EFFECT_OF_OUTAGE[name]}."
+    report.problem("daemon_down", About.DAEMONS, text, host, remedy=remedy, commands=silence.commands)
 
 
 def _check_running_daemon(report: HealthReport, site: CheckedSite, host: str, name: str, daemon: DaemonState) -> None:
     if daemon.replaced:
-        text = f"{name} still runs release {daemon.release}, although a new one is installed. Restart it."
-        report.warning(About.RELEASES, text, host)
+        text = f"{name} still runs release {daemon.release}, although a new one is installed."
+        remedy = "Restart it."
+        report.warning("daemon_needs_restart", About.RELEASES, text, host, remedy=remedy)
     if name == "ovn-controller-vtep" and daemon.status == "not connected" and site.southbound_works:
-        text = f"{name} is not connected to the Southbound or to the switch. Check its log."
-        report.problem(About.DAEMONS, text, host)
+        text = f"{name} is not connected to the Southbound or to the switch."
+        remedy = "Check its log."
+        report.problem("daemon_disconnected", About.DAEMONS, text, host, remedy=remedy)
 
 
 def _check_settings(report: HealthReport, host: str, state: DaemonInfo) -> None:
@@ -207,10 +218,16 @@ def _check_settings(report: HealthReport, host: str, state: DaemonInfo) -> None:
             f"{settings.unit} runs with {', '.join(settings.running)}; "
             f"{', '.join(settings.configured)} takes effect when it restarts."
         )
-        report.warning(About.DAEMONS, text, host)
+        report.warning("daemon_needs_restart", About.DAEMONS, text, host)
     if state.unguarded:
         text = "the rules that keep chassis away from the databases were deleted or changed."
-        report.problem(About.FIREWALLS, text, host, commands=[on_host("systemctl", "restart", "northbound-ovn-guard")])
+        report.problem(
+            "database_filter_changed",
+            About.FIREWALLS,
+            text,
+            host,
+            commands=[on_host("systemctl", "restart", "northbound-ovn-guard")],
+        )
 
 
 def check_releases(report: HealthReport, site: CheckedSite) -> None:
@@ -232,4 +249,9 @@ def _report_releases(report: HealthReport, product: str, hosts_by_release: dict[
         report.state.append(f"{product} {releases[0]} on all checked hosts")
     elif releases:
         listing = "; ".join(f"{release} on {few(dict.fromkeys(hosts_by_release[release]))}" for release in releases)
-        report.warning(About.RELEASES, f"several releases of {product} are running: {listing}. Finish the upgrade.")
+        report.warning(
+            "releases_mixed",
+            About.RELEASES,
+            f"several releases of {product} are running: {listing}.",
+            remedy="Finish the upgrade.",
+        )

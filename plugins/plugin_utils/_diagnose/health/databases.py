@@ -34,9 +34,9 @@ def _check_database(report: HealthReport, site: CheckedSite, database: DatabaseS
     witness = max(database.working.values(), key=lambda server: (server.is_leader, server.connected))
     for host, server in database.working.items():
         for text in write_problems(name, server.cluster):
-            report.problem(About.DATABASES, text, host)
+            report.problem("server_cannot_write", About.DATABASES, text, host)
     for text in schema_problems(name, witness.cluster):
-        report.warning(About.DATABASES, text)
+        report.warning("schema_outdated", About.DATABASES, text)
 
     if witness.is_clustered:
         _check_disconnected_servers(report, site, database)
@@ -59,11 +59,9 @@ def _check_disconnected_servers(report: HealthReport, site: CheckedSite, databas
     for host, server in database.working.items():
         if server.connected or host in site.unreachable_hosts or host in site.untrusted_hosts:
             continue
-        text = (
-            "the server is disconnected from its cluster. "
-            "Check that it reaches the other central hosts on the Raft ports, 6643/tcp and 6644/tcp."
-        )
-        report.problem(About.DATABASES, text, host)
+        text = "the server is disconnected from its cluster."
+        remedy = "Check that it reaches the other central hosts on the Raft ports, 6643/tcp and 6644/tcp."
+        report.problem("server_disconnected", About.DATABASES, text, host, remedy=remedy)
 
 
 def _check_missed_members(
@@ -81,7 +79,7 @@ def _check_missed_members(
     misses_working_server = any(server.short_id in missed for server in database.connected.values())
     if misses_more or misses_working_server or ghosts(status):
         for text in server_problems(database.name, status):
-            report.problem(About.DATABASES, text)
+            report.problem("cluster_member_missing", About.DATABASES, text)
 
 
 def _check_members_agree(report: HealthReport, database: DatabaseServers, witness: WorkingServer) -> None:
@@ -89,13 +87,13 @@ def _check_members_agree(report: HealthReport, database: DatabaseServers, witnes
     name = database.name
     members = {host: _as_member(server) for host, server in database.connected.items()}
     for text in member_differences(name, witness.cluster["status"], members):
-        report.problem(About.DATABASES, text)
+        report.problem("cluster_members_differ", About.DATABASES, text)
     if len(witness.peers) != len(database.hosts):
         text = (
             f"{name}: the cluster has {len(witness.peers)} servers, "
             f"but the group ovn_central has {len(database.hosts)} hosts."
         )
-        report.problem(About.DATABASES, text)
+        report.problem("cluster_differs_from_inventory", About.DATABASES, text)
 
 
 def _as_member(server: WorkingServer) -> dict[str, object]:
@@ -106,14 +104,12 @@ def _as_member(server: WorkingServer) -> dict[str, object]:
 def _check_raft_log(report: HealthReport, site: CheckedSite, name: str, witness: WorkingServer) -> None:
     """Check the election timer, and that the members commit what the leader writes."""
     for text in election_timer_problems(name, witness.cluster["status"], site.election_timer):
-        report.warning(About.DATABASES, text)
+        report.warning("election_timer_differs", About.DATABASES, text)
     severity = site.thresholds.entries.severity(witness.not_committed)
     if severity:
-        text = (
-            f"{name}: {witness.not_committed} log entries are not committed. "
-            "Check the disks of the members and the network between them."
-        )
-        report.add(severity, About.DATABASES, text)
+        text = f"{name}: {witness.not_committed} log entries are not committed."
+        remedy = "Check the disks of the members and the network between them."
+        report.add(severity, "log_not_committed", About.DATABASES, text, remedy=remedy)
 
 
 def _describe_cluster(database: DatabaseServers, witness: WorkingServer) -> str:
@@ -136,11 +132,9 @@ def _check_backups(report: HealthReport, site: CheckedSite, database: DatabaseSe
             return
         if any(path.endswith(".timer") or f"/{database.name}-" in path for path in site.backups.ok[host]):
             return
-    text = (
-        f"{database.name}: no host has a recent backup. Check on each host: systemctl status 'ovn-backup@*', "
-        "and journalctl -u 'ovn-backup@*'."
-    )
-    report.warning(About.DATABASES, text)
+    text = f"{database.name}: no host has a recent backup."
+    remedy = "Check on each host: systemctl status 'ovn-backup@*', and journalctl -u 'ovn-backup@*'."
+    report.warning("backup_missing", About.DATABASES, text, remedy=remedy)
 
 
 def check_relays(report: HealthReport, site: CheckedSite) -> None:
@@ -151,20 +145,16 @@ def check_relays(report: HealthReport, site: CheckedSite) -> None:
     up_to_date = 0
     for host in site.inventory.relays:
         if host in site.relays.failed:
-            text = (
-                f"the relay of the Southbound does not serve: {site.relays.failed[host].message}. "
-                "Start ovn-ovsdb-server-sb-relay, or check its log in /var/log/ovn."
-            )
-            report.problem(About.DATABASES, text, host)
+            text = f"the relay of the Southbound does not serve: {site.relays.failed[host].message}."
+            remedy = "Start ovn-ovsdb-server-sb-relay, or check its log in /var/log/ovn."
+            report.problem("relay_down", About.DATABASES, text, host, remedy=remedy)
         if host not in site.relays.ok:
             continue
         nb_cfg = site.relays.ok[host]
         if nb_cfg is not None and nb_cfg < registry.nb_cfg:
-            text = (
-                "the relay has old data of the Southbound. "
-                "Check that a firewall admits it to port 16642 of the central hosts."
-            )
-            report.problem(About.DATABASES, text, host)
+            text = "the relay has old data of the Southbound."
+            remedy = "Check that a firewall admits it to port 16642 of the central hosts."
+            report.problem("relay_outdated", About.DATABASES, text, host, remedy=remedy)
         else:
             up_to_date += 1
     if up_to_date:

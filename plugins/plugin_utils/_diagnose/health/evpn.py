@@ -21,18 +21,17 @@ def check_connections(report: HealthReport, site: CheckedSite) -> None:
         if speaker.running:
             report_lost_sessions(report, host, speaker)
         else:
-            text = (
-                "FRR does not respond, so the fabric does not reach the workloads here. "
-                "Start ovn-frr-zebra and ovn-frr-bgpd, or check their journals."
-            )
-            report.problem(About.BGP, text, host)
+            text = "FRR does not respond, so the fabric does not reach the workloads here."
+            remedy = "Start ovn-frr-zebra and ovn-frr-bgpd, or check their journals."
+            report.problem("routing_daemon_down", About.BGP, text, host, remedy=remedy)
         for network in speaker.vnis:
             if network.down:
                 text = (
-                    f"VNI {network.vni}: {few(network.down)} missing or down, "
-                    f"so the fabric does not reach the workloads here. Restart ovn-evpn@{network.vni}."
+                    f"VNI {network.vni}: {few(network.down)} missing or down, so the fabric does not reach the "
+                    "workloads here."
                 )
-                report.problem(About.BGP, text, host)
+                remedy = f"Restart ovn-evpn@{network.vni}."
+                report.problem("evpn_devices_down", About.BGP, text, host, remedy=remedy)
             elif speaker.has_session:
                 _check_tunnels(report, host, network)
 
@@ -40,14 +39,13 @@ def check_connections(report: HealthReport, site: CheckedSite) -> None:
 def _check_tunnels(report: HealthReport, host: str, network: VniState) -> None:
     not_flooded = sorted(set(network.tunnels) - set(network.flooded))
     if not_flooded:
-        text = f"VNI {network.vni}: broadcasts do not reach {few(not_flooded)}. Restart ovn-frr-zebra."
-        report.problem(About.BGP, text, host)
+        text = f"VNI {network.vni}: broadcasts do not reach {few(not_flooded)}."
+        remedy = "Restart ovn-frr-zebra."
+        report.problem("evpn_broadcasts_lost", About.BGP, text, host, remedy=remedy)
     elif not network.tunnels:
-        text = (
-            f"VNI {network.vni}: no switch of the fabric has announced it. Configure the VNI on a switch, "
-            "and check its route targets."
-        )
-        report.warning(About.BGP, text, host)
+        text = f"VNI {network.vni}: no switch of the fabric has announced it."
+        remedy = "Configure the VNI on a switch, and check its route targets."
+        report.warning("evpn_vni_not_announced", About.BGP, text, host, remedy=remedy)
 
 
 def check_duplicate_announcements(report: HealthReport, site: CheckedSite) -> None:
@@ -60,8 +58,10 @@ def check_duplicate_announcements(report: HealthReport, site: CheckedSite) -> No
     for (vni, mac), hosts in announcers.items():
         if len(hosts) > 1:
             text = (
-                f"VNI {vni}: {' and '.join(hosts)} announce {mac}, so the fabric may send its packets to the wrong "
-                "one. On the host without this workload, run ovn-appctl -t ovn-controller inc-engine/recompute, "
-                f"or stop ovn-evpn@{vni} if ovn-controller is stopped."
+                f"VNI {vni}: {' and '.join(hosts)} announce {mac}, so the fabric may send its packets to the wrong one."
             )
-            report.warning(About.BGP, text)
+            remedy = (
+                "On the host without this workload, run ovn-appctl -t ovn-controller inc-engine/recompute, or stop "
+                f"ovn-evpn@{vni} if ovn-controller is stopped."
+            )
+            report.warning("evpn_mac_announced_twice", About.BGP, text, remedy=remedy)

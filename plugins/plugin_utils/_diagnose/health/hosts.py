@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import statistics
 from collections.abc import Mapping
+from functools import partial
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import playbook
@@ -24,20 +25,25 @@ def report_failures(report: HealthReport, failures: Mapping[str, TaskFailure]) -
         if host in report.failed_hosts:
             continue
         report.failed_hosts.add(host)
-        commands = []
-        if failure.lacks_library:
-            text = (
-                "it lacks the Python library ovs. If another system has deployed the host, install the packages "
-                "python3-openvswitch and python3-netaddr. Otherwise, deploy it."
-            )
-            commands.append(playbook("deploy", "--limit", host))
-        elif failure.is_disk_full:
-            text = "a disk is full, so Ansible cannot run the checks. Free disk space, and check again."
-        elif failure.is_unreachable:
-            text = f"unreachable: {' '.join((failure.message or '').split())}"
-        else:
-            text = f"the check failed: {failure.message or ''}"
-        report.problem(About.HOSTS, text, host, cause=True, commands=commands)
+        _report_failed_host(report, host, failure)
+
+
+def _report_failed_host(report: HealthReport, host: str, failure: TaskFailure) -> None:
+    problem = partial(report.problem, about=About.HOSTS, where=host, cause=True)
+    if failure.lacks_library:
+        remedy = (
+            "If another system has deployed the host, install the packages python3-openvswitch and python3-netaddr. "
+            "Otherwise, deploy it."
+        )
+        commands = [playbook("deploy", "--limit", host)]
+        problem("host_lacks_library", text="it lacks the Python library ovs.", remedy=remedy, commands=commands)
+    elif failure.is_disk_full:
+        text = "a disk is full, so Ansible cannot run the checks."
+        problem("disk_full", text=text, remedy="Free disk space, and check again.")
+    elif failure.is_unreachable:
+        problem("host_unreachable", text=f"unreachable: {' '.join((failure.message or '').split())}")
+    else:
+        problem("host_failed", text=f"the check failed: {failure.message or ''}")
 
 
 def check_hosts_respond(report: HealthReport, site: CheckedSite) -> None:
@@ -59,8 +65,9 @@ def check_clocks(report: HealthReport, site: CheckedSite) -> None:
         skew = seconds - median
         severity = site.thresholds.clock_seconds.severity(abs(skew))
         if severity:
-            text = f"the clock differs from the other hosts by {round(skew):+d} s. Check its time synchronization."
-            report.add(severity, About.CLOCKS, text, host, cause=True)
+            text = f"the clock differs from the other hosts by {round(skew):+d} s."
+            remedy = "Check its time synchronization."
+            report.add(severity, "clock_differs", About.CLOCKS, text, host, remedy=remedy, cause=True)
 
 
 def check_certificates(report: HealthReport, site: CheckedSite) -> None:
@@ -85,29 +92,36 @@ def _report_wrong_certificate(report: HealthReport, host: str, certificate: Cert
     text = f"{'; '.join(certificate.problems)}. New TLS connections of this host can fail."
     commands = []
     if any(signer.days_left < 0 for signer in certificate.signers):
-        text += " Run northbound.ovn.rotate_certificates with a new CA."
+        remedy = "Run northbound.ovn.rotate_certificates with a new CA."
     else:
-        text += " A deployment replaces the certificate."
+        remedy = "A deployment replaces the certificate."
         commands.append(playbook("deploy"))
-    report.problem(About.CERTIFICATES, text, host, cause=True, commands=commands)
+    report.problem("certificate_invalid", About.CERTIFICATES, text, host, remedy=remedy, cause=True, commands=commands)
 
 
 def _check_certificate_expiry(report: HealthReport, host: str, days_left: int, thresholds: Thresholds) -> None:
     severity = thresholds.certificate_days.severity(days_left)
     if severity:
-        text = f"the certificate expires in {days_left} days. Replace it."
-        report.add(severity, About.CERTIFICATES, text, host, commands=[playbook("rotate_certificates")])
+        text = f"the certificate expires in {days_left} days."
+        remedy = "Replace it."
+        report.add(
+            severity,
+            "certificate_expires",
+            About.CERTIFICATES,
+            text,
+            host,
+            remedy=remedy,
+            commands=[playbook("rotate_certificates")],
+        )
 
 
 def _check_ca_expiry(report: HealthReport, certificate: CertificateState, thresholds: Thresholds) -> None:
     for signer in certificate.signers:
         severity = thresholds.authority_days.severity(signer.days_left)
         if severity:
-            text = (
-                f"The CA '{signer.common_name}' expires in {signer.days_left} days, and with it all certificates. "
-                "Replace it with northbound.ovn.rotate_certificates."
-            )
-            report.add(severity, About.CERTIFICATES, text)
+            text = f"The CA '{signer.common_name}' expires in {signer.days_left} days, and with it all certificates."
+            remedy = "Replace it with northbound.ovn.rotate_certificates."
+            report.add(severity, "ca_expires", About.CERTIFICATES, text, remedy=remedy)
 
 
 def check_ca_exists(report: HealthReport, site: CheckedSite) -> None:
@@ -118,9 +132,10 @@ def check_ca_exists(report: HealthReport, site: CheckedSite) -> None:
     if not any(certificate.authority for certificate in site.certificates.ok.values()):
         return
     text = "No responding host has the CA, so certificates cannot be issued or renewed."
+    remedy = ""
     if site.unreachable_hosts.isdisjoint(site.inventory.central):
-        text += " Restore your copy on ovn_pki_ca_host. Without a copy, deploy explains how to create a new CA."
-    report.warning(About.CERTIFICATES, text)
+        remedy = "Restore your copy on ovn_pki_ca_host. Without a copy, deploy explains how to create a new CA."
+    report.warning("ca_missing", About.CERTIFICATES, text, remedy=remedy)
 
 
 def check_disks(report: HealthReport, site: CheckedSite) -> None:
@@ -131,8 +146,6 @@ def check_disks(report: HealthReport, site: CheckedSite) -> None:
             continue
         severity = site.thresholds.disk_percent.severity(state.disk_free)
         if severity:
-            text = (
-                f"only {state.disk_free} % of the disk with /var/lib/ovn is free. Free disk space: "
-                "a full disk stops the databases, and can damage their files."
-            )
-            report.add(severity, About.DISKS, text, host, cause=True)
+            text = f"only {state.disk_free} % of the disk with /var/lib/ovn is free."
+            remedy = "Free disk space: a full disk stops the databases, and can damage their files."
+            report.add(severity, "disk_space_low", About.DISKS, text, host, remedy=remedy, cause=True)

@@ -18,10 +18,18 @@ def check_services(report: HealthReport, site: CheckedSite) -> None:
     for unit, services in units.items():
         for host, service in services.items():
             if not service.running:
-                text = f"{unit} is not running. See journalctl -u {unit}, and start it."
-                report.problem(About.KUBERNETES, text, host, commands=[on_host("systemctl", "start", unit)])
+                text = f"{unit} is not running."
+                remedy = f"See journalctl -u {unit}, and start it."
+                report.problem(
+                    "daemon_down",
+                    About.KUBERNETES,
+                    text,
+                    host,
+                    remedy=remedy,
+                    commands=[on_host("systemctl", "start", unit)],
+                )
             elif service.is_stuck:
-                report.problem(About.KUBERNETES, f"{unit} is {service.status}", host)
+                report.problem("daemon_disconnected", About.KUBERNETES, f"{unit} is {service.status}", host)
 
 
 def check_active_controller(report: HealthReport, site: CheckedSite) -> None:
@@ -33,13 +41,10 @@ def check_active_controller(report: HealthReport, site: CheckedSite) -> None:
     for host, controller in active.items():
         report.state.append(f"ovn-kubernetes is active on {host}{controller.figures}")
         if controller.has_refused_objects:
-            text = (
-                "ovn-kubernetes has refused objects. List them: kubectl get events -A --field-selector reason=Refused"
-            )
-            report.warning(About.KUBERNETES, text)
+            text = "ovn-kubernetes has refused objects."
+            remedy = "List them: kubectl get events -A --field-selector reason=Refused"
+            report.warning("kubernetes_objects_refused", About.KUBERNETES, text, remedy=remedy)
         if controller.missing:
-            text = (
-                f"Switches or workloads of the cluster are {controller.missing}. "
-                "Create them, or remove them from the variables."
-            )
-            report.warning(About.KUBERNETES, text)
+            text = f"Switches or workloads of the cluster are {controller.missing}."
+            remedy = "Create them, or remove them from the variables."
+            report.warning("kubernetes_rows_missing", About.KUBERNETES, text, remedy=remedy)

@@ -87,11 +87,9 @@ def check_files_exist(report: HealthReport, site: CheckedSite) -> None:
     """Report running servers whose file was deleted."""
     for database in site.databases:
         for host in database.only_in_memory:
-            text = (
-                f"the file of {database.name} is missing, so its server loses the data when it stops. "
-                "Run northbound.ovn.backup now. Then stop the server, and run health again."
-            )
-            report.problem(About.DATABASES, text, host)
+            text = f"the file of {database.name} is missing, so its server loses the data when it stops."
+            remedy = "Run northbound.ovn.backup now. Then stop the server, and run health again."
+            report.problem("database_file_missing", About.DATABASES, text, host, remedy=remedy)
 
 
 def check_servers_work(report: HealthReport, site: CheckedSite) -> None:
@@ -102,18 +100,22 @@ def check_servers_work(report: HealthReport, site: CheckedSite) -> None:
         if without_quorum.intersection(faults):
             continue
         if site.inventory.databases_mode == "active-backup":  # Pacemaker starts the servers, not systemd
-            text = f"the server of {' and '.join(faults)} does not respond. crm_mon --one-shot shows the reason."
-            report.problem(About.DATABASES, text, host, cause=True)
+            text = f"the server of {' and '.join(faults)} does not respond."
+            remedy = "crm_mon --one-shot shows the reason."
+            report.problem("server_down", About.DATABASES, text, host, remedy=remedy, cause=True)
             continue
         # Only a cluster has other members that can replace a lost file.
         wording = _word(faults, None if clustered.issuperset(faults) else "run northbound.ovn.restore")
-        is_disk_full = host in site.hosts_stopped_by_full_disk
-        about = About.DISKS if is_disk_full else About.DATABASES
         commands = _commands(wording)
         if clustered.issuperset(faults) and {ServerFault.DAMAGED, ServerFault.MISSING}.issuperset(faults.values()):
             commands.append(playbook("replace_member", "-e", f"ovn_host={host}"))
             wording = wording._replace(remedy="replace the member")
-        report.problem(about, f"{_sentences(wording, is_disk_full)}.", host, cause=True, commands=commands)
+        is_disk_full = host in site.hosts_stopped_by_full_disk
+        text, remedy = _sentences(wording, is_disk_full)
+        if is_disk_full:
+            report.problem("disk_full", About.DISKS, text, host, remedy=remedy, cause=True, commands=commands)
+        else:
+            report.problem("server_down", About.DATABASES, text, host, remedy=remedy, cause=True, commands=commands)
 
 
 def _commands(wording: _Wording, host: Optional[str] = None) -> list[Command]:
@@ -147,14 +149,12 @@ def _word(faults: Faults, remedy_for_lost_file: Optional[str]) -> _Wording:
     return _Wording(text, _WORDINGS[worst].remedy.format(units=" ".join(units)), _WORDINGS[worst].systemctl, units)
 
 
-def _sentences(wording: _Wording, is_disk_full: bool) -> str:
-    """Return the fault and its remedy, without the last period."""
+def _sentences(wording: _Wording, is_disk_full: bool) -> tuple[str, str]:
+    """Return the fault and its remedy."""
     if is_disk_full:
-        return (
-            f"only 0 % of the disk with /var/lib/ovn is free, and {wording.text}. "
-            f"Free disk space, then {wording.remedy}"
-        )
-    return f"{wording.text}. {wording.remedy[0].upper()}{wording.remedy[1:]}"
+        text = f"only 0 % of the disk with /var/lib/ovn is free, and {wording.text}."
+        return text, f"Free disk space, then {wording.remedy}."
+    return f"{wording.text}.", f"{wording.remedy[0].upper()}{wording.remedy[1:]}."
 
 
 def check_quorum(report: HealthReport, site: CheckedSite) -> None:
@@ -174,7 +174,7 @@ def check_quorum(report: HealthReport, site: CheckedSite) -> None:
     for host, faults in _faults_by_host(site.databases).items():
         if not faults.keys().isdisjoint(names):
             commands += _commands(_word(faults, None), host)
-    report.problem(About.DATABASES, f"{text} {details}", cause=True, commands=commands)
+    report.problem("no_quorum", About.DATABASES, f"{text} {details}", cause=True, commands=commands)
 
 
 def _describe_missing_leader(site: CheckedSite, database: DatabaseServers) -> str:
@@ -225,6 +225,6 @@ def _describe_members(site: CheckedSite, faults_by_host: Mapping[str, Faults]) -
     hosts_by_text: dict[str, list[str]] = {}
     for host, faults in faults_by_host.items():
         wording = _word(faults, f"bring the other members back, then {_REPLACE_MEMBER}HOST")
-        text = _sentences(wording, is_disk_full=host in site.hosts_stopped_by_full_disk)
+        text = " ".join(_sentences(wording, is_disk_full=host in site.hosts_stopped_by_full_disk))
         hosts_by_text.setdefault(text, []).append(host)
-    return [f"On {', '.join(hosts)}, {text}." for text, hosts in hosts_by_text.items()]
+    return [f"On {', '.join(hosts)}, {text}" for text, hosts in hosts_by_text.items()]

@@ -162,13 +162,19 @@ class _HopCheck:
         text = f"{hop.address}, the next hop of {few((use.title for use in hop.uses), 2)}, {symptom}."
         working = {address for router, address in self._working if router == hop.router}
         if all(use.has_bfd and working.intersection(use.alternatives) for use in hop.uses):
-            self._report.warning(About.ROUTERS, f"{text} With BFD, the router uses the others. {remedy}", hop.router)
+            self._report.warning(
+                "next_hop_down",
+                About.ROUTERS,
+                f"{text} With BFD, the router uses the others.",
+                hop.router,
+                remedy=remedy,
+            )
             return
         commands = tuple(_removals(hop, working))
         if commands:
             remedy += " If it is gone for good, stop using it."
         fault = Fault(Code.NEXT_HOP_DOWN, text, "No packet reaches it.", remedy, commands=commands)
-        self._report.problem(About.ROUTERS, fault, hop.router)
+        self._report.fault(Severity.PROBLEM, About.ROUTERS, fault, hop.router)
 
     def _check_binding(self, hop: RouterHop, answered: Sequence[_GatewayTest]) -> None:
         binding = hop.binding
@@ -186,7 +192,9 @@ class _HopCheck:
             command = sbctl("--if-exists", "destroy", "MAC_Binding", binding.uuid)
         text = f"the router has a stale MAC address for its next hop {hop.address}."
         seen = f"It sends to {binding.mac}, but the next hop answers with {mac}."
-        self._report.problem(About.ROUTERS, Fault(Code.STALE_MAC, text, seen, remedy, commands=(command,)), hop.router)
+        self._report.fault(
+            Severity.PROBLEM, About.ROUTERS, Fault(Code.STALE_MAC, text, seen, remedy, commands=(command,)), hop.router
+        )
 
     def _report_gateway(self, host: str) -> None:
         tests = self._cut_off[host]
@@ -210,7 +218,7 @@ class _HopCheck:
         is_out_of_service = not is_active and choices and tests[0].chassis in choices.drained_chassis
         severity = Severity.WARNING if is_out_of_service else Severity.PROBLEM
         fault = Fault(Code.NEXT_HOP_SILENT, text, effect, remedy, commands=commands)
-        self._report.add(severity, About.INTERFACES, fault, host)
+        self._report.fault(severity, About.INTERFACES, fault, host)
 
 
 def remedy_for_silence(interfaces: Sequence[str]) -> str:

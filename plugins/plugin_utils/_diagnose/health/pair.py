@@ -21,22 +21,23 @@ def check_replication(report: HealthReport, database: str, replication: Mapping[
     """
     active = [host for host, state in replication.items() if state == "active"]
     if not active:
-        report.problem(About.DATABASES, f"{database}: no server is active, so every write fails. {_CRM_MON}.")
+        report.problem(
+            "no_active_server",
+            About.DATABASES,
+            f"{database}: no server is active, so every write fails.",
+            remedy=f"{_CRM_MON}.",
+        )
         return "none"
     if len(active) > 1:
-        text = (
-            f"{database}: the servers on {' and '.join(active)} are both active, and one will lose its writes. "
-            "Check their network and fencing."
-        )
-        report.problem(About.DATABASES, text)
+        text = f"{database}: the servers on {' and '.join(active)} are both active, and one will lose its writes."
+        remedy = "Check their network and fencing."
+        report.problem("several_active_servers", About.DATABASES, text, remedy=remedy)
         return " and ".join(active)
     for host, state in replication.items():
         if state == "disconnected":
-            text = (
-                f"{database}: the backup server does not replicate the active one, so a failover would lose changes. "
-                "Check its log in /var/log/ovn."
-            )
-            report.problem(About.DATABASES, text, host)
+            text = f"{database}: the backup server does not replicate the active one, so a failover would lose changes."
+            remedy = "Check its log in /var/log/ovn."
+            report.problem("backup_server_not_replicating", About.DATABASES, text, host, remedy=remedy)
     return active[0]
 
 
@@ -44,22 +45,19 @@ def check_pacemaker(report: HealthReport, site: CheckedSite) -> None:
     """Report what would keep Pacemaker from a safe failover."""
     for host, pacemaker in site.pacemaker.ok.items():
         if not pacemaker.running:
-            text = (
-                "Pacemaker is not running, so this host cannot take over the databases. Start corosync and pacemaker."
-            )
-            report.problem(About.DAEMONS, text, host)
+            text = "Pacemaker is not running, so this host cannot take over the databases."
+            remedy = "Start corosync and pacemaker."
+            report.problem("daemon_down", About.DAEMONS, text, host, remedy=remedy)
         for node in pacemaker.resting_nodes:
             text = f"the host is in {node.mode} mode in Pacemaker, which does not move the databases to it."
-            report.warning(About.DATABASES, text, node.name)
+            report.warning("pacemaker_node_unavailable", About.DATABASES, text, node.name)
         for failure in pacemaker.failures:
-            text = (
-                f"Pacemaker reports a failed {failure.task} of the databases. {_CRM_MON}. "
-                "Then run: crm_resource --cleanup."
-            )
-            report.warning(About.DATABASES, text, failure.node)
+            text = f"Pacemaker reports a failed {failure.task} of the databases."
+            remedy = f"{_CRM_MON}. Then run: crm_resource --cleanup."
+            report.warning("pacemaker_action_failed", About.DATABASES, text, failure.node, remedy=remedy)
         if pacemaker.lacks_fencing:
             text = (
                 "Pacemaker has no fencing: if the hosts lose contact, both databases become active, "
                 "and one loses its writes."
             )
-            report.warning(About.DATABASES, text)
+            report.warning("pacemaker_without_fencing", About.DATABASES, text)

@@ -27,11 +27,9 @@ def check_physical_networks_exist(report: HealthReport, site: CheckedSite) -> No
     existing = registry.networks
     for port in networks.localnet_ports:
         if port.network not in existing:
-            text = (
-                f'no chassis has the physical network "{port.network}", so the port connects nothing. '
-                "Correct options:network_name, or the bridge mappings."
-            )
-            report.warning(About.PORTS, text, port.name)
+            text = f'no chassis has the physical network "{port.network}", so the port connects nothing.'
+            remedy = "Correct options:network_name, or the bridge mappings."
+            report.warning("physical_network_unmapped", About.PORTS, text, port.name, remedy=remedy)
 
 
 def check_vlans(report: HealthReport, site: CheckedSite) -> None:
@@ -48,7 +46,7 @@ def check_vlans(report: HealthReport, site: CheckedSite) -> None:
             severity = Severity.PROBLEM if all(faults_of_ports) else Severity.WARNING
             for faults in faults_of_ports:
                 for fault in faults:
-                    report.add(severity, About.INTERFACES, fault, host)
+                    report.fault(severity, About.INTERFACES, fault, host)
 
 
 def check_disabled_ports(report: HealthReport, site: CheckedSite) -> None:
@@ -56,10 +54,18 @@ def check_disabled_ports(report: HealthReport, site: CheckedSite) -> None:
     choices = site.choices.value
     if choices is None:
         return
-    text = "the port is disabled, so its attached workload has no network. Enable it, unless this is intended."
+    text = "the port is disabled, so its attached workload has no network."
+    remedy = "Enable it, unless this is intended."
     for chassis in site.chassis.ok.values():
         for port in sorted(choices.disabled_ports.intersection(chassis.attached)):
-            report.warning(About.PORTS, text, port, commands=[nbctl("lsp-set-enabled", port, "enabled")])
+            report.warning(
+                "port_disabled",
+                About.PORTS,
+                text,
+                port,
+                remedy=remedy,
+                commands=[nbctl("lsp-set-enabled", port, "enabled")],
+            )
 
 
 def check_links_of_workloads(report: HealthReport, site: CheckedSite) -> None:
@@ -75,7 +81,7 @@ def check_links_of_workloads(report: HealthReport, site: CheckedSite) -> None:
         ports = few(sorted(str(fault.port) for _host, fault in links))
         for host, fault in links:
             text = f"The interfaces of {ports} do not work." if len(links) > 1 else fault.text
-            report.warning(About.INTERFACES, replace(fault, text=text), host)
+            report.fault(Severity.WARNING, About.INTERFACES, replace(fault, text=text), host)
 
 
 class _UnclaimedInterface(NamedTuple):
@@ -116,10 +122,10 @@ def check_port_bindings(report: HealthReport, site: CheckedSite) -> None:
                 f"down as a consequence of the dead tunnels between {few(separated)}, so its traffic to the outside "
                 "is lost. It returns with the tunnels."
             )
-            report.problem(About.PORTS, text, port.name)
+            report.problem("port_down", About.PORTS, text, port.name)
             continue
         severity = Severity.PROBLEM if port.is_gateway else Severity.WARNING
-        report.add(severity, About.PORTS, _describe_down_port(port, unclaimed), port.name)
+        report.add(severity, "port_down", About.PORTS, _describe_down_port(port, unclaimed), port.name)
 
 
 def _separated_hosts(site: CheckedSite, port: DownPort) -> list[str]:
@@ -172,24 +178,28 @@ def check_backends_have_started(report: HealthReport, site: CheckedSite) -> None
     unchecked = site.unchecked_backends.value
     if unchecked is None or site.down_ports.value is None:
         return
-    text = (
-        "a load balancer sends connections to this backend, which has never started, and they time out. Start it, "
-        "or remove it from the load balancer."
-    )
+    text = "a load balancer sends connections to this backend, which has never started, and they time out."
+    remedy = "Start it, or remove it from the load balancer."
     for port in site.down_ports.value:
         if port.name in unchecked and not port.is_bound:
-            report.warning(About.PORTS, text, port.name)
+            report.warning("backend_never_started", About.PORTS, text, port.name, remedy=remedy)
 
 
 def check_address_conflicts(report: HealthReport, site: CheckedSite) -> None:
     """Report address conflicts as warnings, since some are intended."""
     conflicts = site.address_conflicts
     if conflicts.failure:
-        report.warning(About.ADDRESSES, f"Addresses were not checked for conflicts: {conflicts.failure.message}")
+        report.warning(
+            "addresses_not_checked",
+            About.ADDRESSES,
+            f"Addresses were not checked for conflicts: {conflicts.failure.message}",
+        )
     if conflicts.value is None:
         return
-    for text in conflicts.value:
-        report.warning(About.ADDRESSES, text)
+    for conflict in conflicts.value:
+        report.warning(
+            conflict.code, About.ADDRESSES, conflict.message, conflict.object or None, remedy=conflict.remedy
+        )
     if not conflicts.value:
         report.state.append("no address conflicts were found in the Northbound")
 
@@ -206,7 +216,8 @@ def check_public_addresses(report: HealthReport, site: CheckedSite) -> None:
                     reply = replies.get(query._replace(address=address).key, HopReply())
                     for mac in sorted(set(reply.macs) - expected):
                         text = (
-                            f'the machine {mac} in the physical network "{network}" also answers for {address}, '
-                            "so connections can reach it instead. Change the address of one of them."
+                            f'the machine {mac} in the physical network "{network}" also answers for {address}, so '
+                            "connections can reach it instead."
                         )
-                        report.problem(About.ADDRESSES, text, hop.router)
+                        remedy = "Change the address of one of them."
+                        report.problem("external_address_answers", About.ADDRESSES, text, hop.router, remedy=remedy)

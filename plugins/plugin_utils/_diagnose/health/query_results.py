@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import (
     DisabledLink,
     RouterHop,
@@ -264,3 +265,8 @@ def parse_advertised_prefixes(result: Result) -> dict[str, set[str]]:
 def parse_relay_nb_cfg(result: Result) -> Optional[int]:
     """Return the number of the configuration that a relay has; `None` if its database is empty."""
     return min((row["nb_cfg"] for row in result["tables"]["SB_Global"]), default=None)
+
+
+def parse_address_conflicts(result: Mapping[str, Any]) -> list[Diagnostic]:
+    """Read the answer to the query about addresses."""
+    return [Diagnostic(**record) for record in result["summary"]]

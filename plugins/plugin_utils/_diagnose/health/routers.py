@@ -53,7 +53,7 @@ def check_standby_gateways(report: HealthReport, site: CheckedSite) -> None:
             if single.port in networks.ports_with_own_gateways:
                 commands.append(nbctl("lrp-set-gateway-chassis", single.port, available[0], "0"))
         text = f"the router has only the gateway {single.chassis}, although {few(available)} could be its standby."
-        report.warning(About.ROUTERS, f"{text} {remedy}", single.router, commands=commands)
+        report.warning("gateway_without_standby", About.ROUTERS, text, single.router, remedy=remedy, commands=commands)
 
 
 def check_failover(report: HealthReport, site: CheckedSite) -> None:
@@ -75,7 +75,7 @@ def check_failover(report: HealthReport, site: CheckedSite) -> None:
                 f"it stops if either {' or '.join(sorted(names))} fails, because they have BFD sessions only with "
                 f"each other; {ADD_THIRD_CHASSIS}."
             )
-            report.warning(About.ROUTERS, text, site.gateway_titles.get(port, port))
+            report.warning("gateways_fail_together", About.ROUTERS, text, site.gateway_titles.get(port, port))
 
 
 def check_mac_aging(report: HealthReport, site: CheckedSite) -> None:
@@ -94,12 +94,12 @@ def check_mac_aging(report: HealthReport, site: CheckedSite) -> None:
         if len(connected) > 1 and (affected := _affected(versions, STANDBY_SENDS_ROUTER_MAC)):
             text = (
                 f"the router has options:{_AGING}. With OVN {affected}, a chassis that is not its active gateway "
-                f"sends the router's MAC address, and floating IPs stop answering. {_TURN_OFF_AGING}"
+                "sends the router's MAC address, and floating IPs stop answering."
             )
-            report.problem(About.ROUTERS, text, router.name)
+            report.problem("mac_aging_bug", About.ROUTERS, text, router.name, remedy=_TURN_OFF_AGING)
         elif affected := _affected(versions, AGING_LOSES_PACKETS):
-            text = f"the router has options:{_AGING}, with which OVN {affected} can lose packets. {_TURN_OFF_AGING}"
-            report.warning(About.ROUTERS, text, router.name)
+            text = f"the router has options:{_AGING}, with which OVN {affected} can lose packets."
+            report.warning("mac_aging_bug", About.ROUTERS, text, router.name, remedy=_TURN_OFF_AGING)
 
 
 def _controller_versions(site: CheckedSite) -> dict[str, str]:
@@ -141,10 +141,8 @@ def check_route_learning(report: HealthReport, site: CheckedSite) -> None:
     if not registry.rbac_blocks_routes or not site.inventory.uses_rbac():
         return
     only_announcing = site.inventory.routers_that_only_announce(site.speakers.ok)
-    text = (
-        "the router learns no routes: with role-based access control, "
-        f"this release does not let chassis write them. To correct this, {REMEDY}."
-    )
+    text = "the router learns no routes: with role-based access control, this release does not let chassis write them."
+    remedy = f"To correct this, {REMEDY}."
     for router in choices.dynamic_routers:
         if router not in only_announcing:
-            report.warning(About.ROUTERS, text, router)
+            report.warning("routes_not_learned", About.ROUTERS, text, router, remedy=remedy)

@@ -20,9 +20,11 @@ def check_rules_can_be_parsed(report: HealthReport, site: CheckedSite) -> None:
         text = f"OVN ignores the {rule.title}: {rule.reason.removesuffix('.')}."
         if rule.waits_for_peer:
             remedy = "It takes effect when the peer network has the security group that it names."
-            report.warning(About.RULES, f"{text} {remedy}", rule.parent)
+            report.warning("rule_ignored", About.RULES, text, rule.parent, remedy=remedy)
         else:
-            report.problem(About.RULES, f"{text} Correct its match, or create what it names.", rule.parent)
+            report.problem(
+                "rule_ignored", About.RULES, text, rule.parent, remedy="Correct its match, or create what it names."
+            )
     if not rules.value:
         report.state.append("the matches of all ACLs, policies, NAT and QoS rules are valid")
 
@@ -30,5 +32,6 @@ def check_rules_can_be_parsed(report: HealthReport, site: CheckedSite) -> None:
 def check_rules_are_enforced(report: HealthReport, site: CheckedSite) -> None:
     """Warn while a network only audits its security groups."""
     for network in site.choices.value.not_enforcing if site.choices.value else ():
-        text = "it is not enforcing its security groups. When the audit is complete, set unmatched.action to drop."
-        report.warning(About.RULES, text, f"network {network}")
+        text = "it is not enforcing its security groups."
+        remedy = "When the audit is complete, set unmatched.action to drop."
+        report.warning("security_groups_not_enforced", About.RULES, text, f"network {network}", remedy=remedy)

@@ -19,6 +19,7 @@ from .query_results import (
     NorthboundChoices,
     ProviderNetworks,
     SubnetSettings,
+    parse_address_conflicts,
     parse_advertised_prefixes,
     parse_down_ports,
     parse_next_hops,
@@ -161,9 +162,7 @@ class CheckedSite:
         self.choices = self._query("disabled", "tables", NorthboundChoices.parse)
         self.provider_networks = self._query("networks", "tables", ProviderNetworks.parse)
         self.unchecked_backends = self._query("unchecked", "tables", parse_unchecked_backends)
-        self.address_conflicts: QueryResult[Sequence[str]] = self._query(
-            "addresses", "conflicts", itemgetter("summary")
-        )
+        self.address_conflicts = self._query("addresses", "conflicts", parse_address_conflicts)
         self.next_hops = self._query("hops", "hops", parse_next_hops)
         self.uplinks = self._results("uplinks", inventory.chassis, "replies", parse_hop_replies)
         self.address_holders = self._results("holders", inventory.chassis, "replies", parse_hop_replies)

@@ -21,7 +21,11 @@ def check_queries_succeeded(report: HealthReport, site: CheckedSite) -> None:
         report.unknown.append(f"{unchecked}, because no central host has read both databases")
     for query in (site.registry, site.down_ports, site.choices, site.provider_networks, site.unchecked_backends):
         if query.failure:
-            report.problem(About.DATABASES, f"Chassis and ports were not all checked: {query.failure.message}")
+            report.problem(
+                "southbound_not_checked",
+                About.DATABASES,
+                f"Chassis and ports were not all checked: {query.failure.message}",
+            )
 
 
 def check_chassis_are_registered(report: HealthReport, site: CheckedSite) -> None:
@@ -32,11 +36,9 @@ def check_chassis_are_registered(report: HealthReport, site: CheckedSite) -> Non
     registered = {chassis.name for chassis in registry.own_chassis}
     for name, host in site.inventory.host_of_chassis.items():
         if name not in registered and host not in site.faulty_chassis_hosts:
-            text = (
-                "the chassis is not registered in the Southbound. Start ovn-controller on the host, "
-                "and check it with controller_info."
-            )
-            report.problem(About.CHASSIS, text, host)
+            text = "the chassis is not registered in the Southbound."
+            remedy = "Start ovn-controller on the host, and check it with controller_info."
+            report.problem("chassis_not_registered", About.CHASSIS, text, host, remedy=remedy)
 
 
 def check_chassis_are_known_and_up_to_date(report: HealthReport, site: CheckedSite) -> None:
@@ -49,26 +51,23 @@ def check_chassis_are_known_and_up_to_date(report: HealthReport, site: CheckedSi
     for chassis in registry.own_chassis:
         host = site.inventory.host_of_chassis.get(chassis.name)
         if host is None and chassis.name in running_on:
-            text = (
-                f"the chassis runs on {running_on[chassis.name]}, which has another name in the inventory. "
-                "Set its system-id back, or correct ovn_system_id."
-            )
-            report.warning(About.CHASSIS, text, chassis.name)
+            text = f"the chassis runs on {running_on[chassis.name]}, which has another name in the inventory."
+            remedy = "Set its system-id back, or correct ovn_system_id."
+            report.warning("chassis_name_differs", About.CHASSIS, text, chassis.name, remedy=remedy)
         elif host is None:
-            text = (
-                "the chassis is not in the inventory. If its host still runs, add it to the ovn_chassis group: "
-                "outside that group, it can have full access to the databases. If it is gone for good, "
-                f"run northbound.ovn.remove_chassis with ovn_host={PLACEHOLDER}."
+            text = "the chassis is not in the inventory."
+            remedy = (
+                "If its host still runs, add it to the ovn_chassis group: outside that group, it can have full "
+                "access to the databases. If it is gone for good, run northbound.ovn.remove_chassis with "
+                f"ovn_host={PLACEHOLDER}."
             )
-            report.warning(About.CHASSIS, text, chassis.name)
+            report.warning("chassis_not_in_inventory", About.CHASSIS, text, chassis.name, remedy=remedy)
         if host in site.faulty_chassis_hosts:  # the Southbound still has its last state
             continue
         if chassis.late:
-            text = (
-                f"ovn-controller is behind: it has not installed configuration {registry.nb_cfg} yet. "
-                "Check the host, and /var/log/ovn/ovn-controller.log."
-            )
-            report.problem(About.CHASSIS, text, chassis.name)
+            text = f"ovn-controller is behind: it has not installed configuration {registry.nb_cfg} yet."
+            remedy = "Check the host, and /var/log/ovn/ovn-controller.log."
+            report.problem("chassis_late", About.CHASSIS, text, chassis.name, remedy=remedy)
         else:
             up_to_date += 1
     if up_to_date:
@@ -79,9 +78,17 @@ def check_stale_chassis(report: HealthReport, site: CheckedSite) -> None:
     """Report the rows that removed chassis have left."""
     if site.registry.value is None:
         return
-    text = "a stale row in Chassis_Private makes ovn-northd wait for this chassis. Remove it."
+    text = "a stale row in Chassis_Private makes ovn-northd wait for this chassis."
+    remedy = "Remove it."
     for name in site.registry.value.stale:
-        report.warning(About.CHASSIS, text, name, commands=[sbctl("destroy", "Chassis_Private", name)])
+        report.warning(
+            "chassis_private_stale",
+            About.CHASSIS,
+            text,
+            name,
+            remedy=remedy,
+            commands=[sbctl("destroy", "Chassis_Private", name)],
+        )
 
 
 def check_chassis_are_distinct(report: HealthReport, site: CheckedSite) -> None:
@@ -90,14 +97,13 @@ def check_chassis_are_distinct(report: HealthReport, site: CheckedSite) -> None:
         return
     own_chassis = site.registry.value.own_chassis
     for shared in shared_values({chassis.name: [chassis.hostname] for chassis in own_chassis}):
-        text = (
-            f"{few(shared.owners)} have the same hostname, {shared.value}. "
-            "Use chassis names in options:requested-chassis."
-        )
-        report.warning(About.CHASSIS, text)
+        text = f"{few(shared.owners)} have the same hostname, {shared.value}."
+        remedy = "Use chassis names in options:requested-chassis."
+        report.warning("chassis_hostname_shared", About.CHASSIS, text, remedy=remedy)
     for shared in shared_values({chassis.name: chassis.tunnel_addresses for chassis in own_chassis}):
-        text = f"{few(shared.owners)} have the same tunnel address, {shared.value}. Correct ovn-encap-ip."
-        report.problem(About.CHASSIS, text)
+        text = f"{few(shared.owners)} have the same tunnel address, {shared.value}."
+        remedy = "Correct ovn-encap-ip."
+        report.problem("chassis_identity_shared", About.CHASSIS, text, remedy=remedy)
 
 
 def check_hardware_vteps(report: HealthReport, site: CheckedSite) -> None:
@@ -107,11 +113,9 @@ def check_hardware_vteps(report: HealthReport, site: CheckedSite) -> None:
     registered = {chassis.name for chassis in site.registry.value.chassis if chassis.is_vtep}
     for switch, host in sorted(site.inventory.host_of_switch.items()):
         if switch not in registered:
-            text = (
-                f"the switch {switch} is not registered in the Southbound. "
-                "It must be the only Physical_Switch in its database; see ovn-controller-vtep.log."
-            )
-            report.problem(About.CHASSIS, text, host)
+            text = f"the switch {switch} is not registered in the Southbound."
+            remedy = "It must be the only Physical_Switch in its database; see ovn-controller-vtep.log."
+            report.problem("vtep_not_registered", About.CHASSIS, text, host, remedy=remedy)
 
 
 def check_gateways_have_their_networks(report: HealthReport, site: CheckedSite) -> None:
@@ -133,11 +137,25 @@ def check_gateways_have_their_networks(report: HealthReport, site: CheckedSite) 
             if host and needed & site.inventory.physical_networks(host):
                 remedy = "The inventory has its bridge mapping, so deploy the host again."
                 commands.append(playbook("deploy", "--limit", host))
-            text = f"chassis {chassis.name} lacks the physical network {' or '.join(sorted(needed))}. {remedy}"
+            text = f"chassis {chassis.name} lacks the physical network {' or '.join(sorted(needed))}."
             if gateway.active:
-                report.problem(About.PORTS, f"its active {text}", gateway.port, commands=commands)
+                report.problem(
+                    "gateway_lacks_physical_network",
+                    About.PORTS,
+                    f"its active {text}",
+                    gateway.port,
+                    remedy=remedy,
+                    commands=commands,
+                )
             else:
-                report.warning(About.PORTS, f"its standby {text}", gateway.port, commands=commands)
+                report.warning(
+                    "gateway_lacks_physical_network",
+                    About.PORTS,
+                    f"its standby {text}",
+                    gateway.port,
+                    remedy=remedy,
+                    commands=commands,
+                )
 
 
 def check_drained_chassis(report: HealthReport, site: CheckedSite) -> None:
@@ -148,5 +166,6 @@ def check_drained_chassis(report: HealthReport, site: CheckedSite) -> None:
     for chassis in sorted(choices.drained_chassis):
         host = site.inventory.host_of_chassis.get(chassis)
         commands = [playbook("undrain_chassis", "-e", f"ovn_host={host}")] if host else []
-        text = "the chassis is drained. Undrain it when its maintenance is over."
-        report.warning(About.CHASSIS, text, host or chassis, commands=commands)
+        text = "the chassis is drained."
+        remedy = "Undrain it when its maintenance is over."
+        report.warning("chassis_drained", About.CHASSIS, text, host or chassis, remedy=remedy, commands=commands)

@@ -20,8 +20,16 @@ def check_disabled_links(report: HealthReport, site: CheckedSite) -> None:
         return
     for link in site.subnets.value.disabled:
         about, kind = (About.ROUTERS, "router") if link.table == "Logical_Router" else (About.PORTS, "port")
-        text = f"the {kind} is disabled, so {link.effect}. Enable it, unless this is intended."
-        report.warning(about, text, link.name, commands=[nbctl("set", link.table, link.name, "enabled=true")])
+        text = f"the {kind} is disabled, so {link.effect}."
+        remedy = "Enable it, unless this is intended."
+        report.warning(
+            "port_disabled",
+            about,
+            text,
+            link.name,
+            remedy=remedy,
+            commands=[nbctl("set", link.table, link.name, "enabled=true")],
+        )
 
 
 def check_mtus_fit_tunnels(report: HealthReport, site: CheckedSite) -> None:
@@ -41,9 +49,12 @@ def check_mtus_fit_tunnels(report: HealthReport, site: CheckedSite) -> None:
         largest = max(subnet.mtu for subnet in too_large)
         text = (
             f"its tunnels carry {mtu.workloads} bytes, but workloads get an MTU of up to {largest} in "
-            f"{few([subnet.title for subnet in too_large])}, so their large packets to and from this host can be lost. "
-            f"Raise the MTU of its underlay interface from {mtu.underlay} to {largest + mtu.encapsulation}, "
-            f"or lower that of these workloads to {mtu.workloads} in their networks."
+            f"{few([subnet.title for subnet in too_large])}, so their large packets to and from this host can be "
+            "lost."
+        )
+        remedy = (
+            f"Raise the MTU of its underlay interface from {mtu.underlay} to {largest + mtu.encapsulation}, or lower "
+            f"that of these workloads to {mtu.workloads} in their networks."
         )
         severity = Severity.PROBLEM if any(subnet.is_managed for subnet in too_large) else Severity.WARNING
-        report.add(severity, About.MTU, text, host)
+        report.add(severity, "tunnel_mtu_too_small", About.MTU, text, host, remedy=remedy)

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from itertools import chain
 from typing import NamedTuple
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic, accepted_line
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import FEW, counted, few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, Terminal, playbook, run_lines
 
@@ -19,8 +20,9 @@ _IN_SUCCESS = 24
 
 
 class ShownFinding(NamedTuple):
-    """A problem or a warning."""
+    """A problem or a warning. In older archives, it has no code."""
 
+    code: str
     where: Sequence[str]
     text: str
     commands: Sequence[Command] = ()
@@ -29,7 +31,8 @@ class ShownFinding(NamedTuple):
         """Return the finding in one line, and its commands."""
         place = f"{few(self.where)}: " if self.where else ""
         text = " ".join(self.text.splitlines())
-        lines = [f"{label:<9}{place}{text}", *run_lines(self.commands[:FEW], terminal)]
+        code = f" [{self.code}]" if self.code else ""
+        lines = [f"{label:<9}{place}{text}{code}", *run_lines(self.commands[:FEW], terminal)]
         if len(self.commands) > FEW:
             lines.append(f"{'':<9}and {len(self.commands) - FEW} more commands, which the next run shows")
         return lines
@@ -44,6 +47,7 @@ class HealthSummary(NamedTuple):
     state: Sequence[str]
     risks: Sequence[str] = ()
     has_no_attached_workload: bool = False
+    accepted: Sequence[Diagnostic] = ()
 
     def lines(self, terminal: Terminal) -> list[str]:
         """Return the answer without its next step. A failure does not list what works."""
@@ -61,6 +65,8 @@ class HealthSummary(NamedTuple):
         lines = [*chain(*shown[len(below) :]), self._verdict(), *chain(*below)]
         if len(shown) < len(blocks):
             lines.append(f"more     {len(blocks) - len(shown)} more in the whole report: -e ovn_health_file=FILE")
+        if self.accepted:
+            lines.append(accepted_line(self.accepted))
         return lines
 
     def _verdict(self) -> str:

@@ -26,24 +26,30 @@ from .tunnel_results import TunnelDirection
 class _Symptom(NamedTuple):
     """The words before and after a list of tunnels."""
 
+    code: str
     text: str
     remedy: str
 
 
 _SILENT = "no packet crosses the tunnels"
 _FAILED_SENDER = _Symptom(
-    _SILENT, "The test has also failed on the sending host, so read /var/log/openvswitch/ovs-vswitchd.log there first."
+    "tunnel_silent",
+    _SILENT,
+    "The test has also failed on the sending host, so read /var/log/openvswitch/ovs-vswitchd.log there first.",
 )
 _LOSS = _Symptom(
+    "tunnel_loss",
     "tunnels lose packets:",
     "Check the interfaces, cables and switches between these hosts for errors and congestion: ip -s link.",
 )
 _LARGE_PACKETS = _Symptom(
+    "tunnel_drops_large_packets",
     "tunnels pass small packets, but drop those of full size:",
     "Raise the MTU of the switches and routers between these hosts, "
     "or lower that of the underlay interfaces and the workloads.",
 )
 _DELAY = _Symptom(
+    "tunnel_delay",
     "tunnels have a long round-trip time:",
     "Check the load of these hosts, and the queues and routes between them. If they are far apart, "
     "raise round_trip_ms in ovn_health_limits.",
@@ -71,11 +77,11 @@ def check_packets_arrive(report: HealthReport, site: CheckedSite) -> None:
     involved = _tunnels_of_hosts(silent)
     without_address = {host for host in involved if site.chassis.ok[host].missing_addresses}
     for host in sorted(without_address):
-        report.problem(About.TUNNELS, wrong_address(site.chassis.ok[host].missing_addresses), host)
+        report.fault(Severity.PROBLEM, About.TUNNELS, wrong_address(site.chassis.ok[host].missing_addresses), host)
 
     blocked = [direction for direction in silent if without_address.isdisjoint(direction)]
     remedy = _remedy_for_blocked_tunnels(site, [host for host, _count in involved.most_common()])
-    _report_tunnels(report, Severity.PROBLEM, _Symptom(_SILENT, remedy), dict.fromkeys(blocked))
+    _report_tunnels(report, Severity.PROBLEM, _Symptom("tunnel_silent", _SILENT, remedy), dict.fromkeys(blocked))
 
 
 def _remedy_for_blocked_tunnels(site: CheckedSite, hosts: Iterable[str]) -> str:
@@ -147,9 +153,9 @@ def check_bfd(report: HealthReport, site: CheckedSite) -> None:
                 continue
             reported.add(ends)
             if fault.peer in chassis.bfd_down and ends <= site.tunnels.tested_hosts:
-                report.warning(About.TUNNELS, _only_bfd_is_down(fault, other), host)
+                report.fault(Severity.WARNING, About.TUNNELS, _only_bfd_is_down(fault, other), host)
             else:
-                report.problem(About.TUNNELS, fault, host)
+                report.fault(Severity.PROBLEM, About.TUNNELS, fault, host)
 
 
 def _only_bfd_is_down(fault: Fault, other_host: str) -> Fault:
@@ -214,4 +220,4 @@ def _report_tunnels(
     if len(by_host) > FEW:  # with the same text, they are one finding
         listings = dict.fromkeys(by_host, few(chain.from_iterable(by_host.values())))
     for host, listing in listings.items():
-        report.add(severity, About.TUNNELS, f"{symptom.text} {listing}. {symptom.remedy}", host)
+        report.add(severity, symptom.code, About.TUNNELS, f"{symptom.text} {listing}.", host, remedy=symptom.remedy)

@@ -94,7 +94,7 @@ def add(
             policies.append(_policy(manifest, cluster, refusals))
     for policy, first in _ordered(policies):
         if not policy.selected.workloads:
-            notices.add("select no workload", policy.manifest.title)
+            notices.add("input_without_effect", "select no workload", policy.manifest.title)
         used_groups = groups if policy.selected.workloads else groups.unused
         for direction in (INGRESS, EGRESS):
             if not policy.rules(direction):

@@ -136,7 +136,9 @@ def _openstack_rule(rule: Mapping[str, Any], group: str, notices: Notices) -> li
         "add --long to 'openstack security group rule list'",
     )
     if rule.get("remote_address_group_id"):
-        notices.add("rules for an address group are left out; write them with an address_set", group)
+        notices.add(
+            "input_not_supported", "rules for an address group are left out; write them with an address_set", group
+        )
         return []
     family = str(rule.get("ethertype") or rule.get("ether_type") or "IPv4").lower()
     made: Row = {"direction": direction, "family": family, "protocol": str(rule.get("protocol") or "any").lower()}
@@ -202,7 +204,9 @@ def _aws_rule(permission: Mapping[str, Any], direction: str, group: str, notices
         made["ports"] = [_ports(first, last)]
     peers = _aws_peers(permission, made.get("family"), group)
     if permission.get("PrefixListIds"):
-        notices.add("rules for a prefix list are left out; write them with an address_set", group)
+        notices.add(
+            "input_not_supported", "rules for a prefix list are left out; write them with an address_set", group
+        )
     return [{**made, _PEERS[direction]: peers}] if peers else []
 
 

@@ -58,7 +58,7 @@ def add(
     for firewall in firewalls:
         selected = cluster.whole(firewall.namespace)
         if not selected.workloads:
-            notices.add("select no workload", firewall.title)
+            notices.add("input_without_effect", "select no workload", firewall.title)
             continue
         group = groups.name(selected)
         everybody = groups.name(cluster.whole())
@@ -86,7 +86,9 @@ def _acls(firewall: Manifest, group: str, notices: Notices) -> Iterator[Row]:
         destination = _destination(needed_field(rule, "to", at), rule["type"], f"{at}.to")
         if destination is None:
             notices.add(
-                "allow destinations by name or node, which OVN does not know, so these stay closed", firewall.title
+                "input_not_supported",
+                "allow destinations by name or node, which OVN does not know, so these stay closed",
+                firewall.title,
             )
             continue
         ports = [_port(entry, f"{at}.ports[{index}]") for index, entry in enumerate(listed(rule.get("ports")))]

@@ -56,7 +56,7 @@ def routers(
         else:
             sources, selected = _egress_ip(manifest, cluster, ranges)
         if not selected:
-            notices.add("select no workload", manifest.title)
+            notices.add("input_without_effect", "select no workload", manifest.title)
             return []
         expect(
             {"router", "port"} <= set(gateway),

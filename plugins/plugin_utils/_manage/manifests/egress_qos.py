@@ -31,7 +31,7 @@ def rules(
 ) -> Iterator[Row]:
     """Return the rules for packets of workloads. The first one that matches decides."""
     if not cluster.whole(manifest.namespace).workloads:
-        notices.add("select no workload", manifest.title)
+        notices.add("input_without_effect", "select no workload", manifest.title)
         return
     expect(switches, manifest.title, "needs the option switches, which names the switches of the workloads")
     for index, given in enumerate(listed(fields(manifest.spec, ("egress",), manifest.place).get("egress"))):

@@ -60,7 +60,7 @@ def endpoints(
         if service and manifest.spec.get("addressType") in ("IPv4", "IPv6"):
             by_service[f"{manifest.namespace}/{service}"] += [*_endpoints(manifest, owners, ranges)]
         else:
-            notices.add("have no address of a Service", manifest.title)
+            notices.add("input_without_effect", "have no address of a Service", manifest.title)
 
     refusals.each(slices, read)
     return by_service

@@ -83,7 +83,7 @@ def manifests(given: Any, notices: Notices, refusals: Refusals) -> dict[str, lis
         if other is manifest:
             by_kind[kind].append(manifest)
     if not number:
-        notices.add("nothing is applied", "the manifests contain no objects")
+        notices.add("input_without_effect", "nothing is applied", "the manifests contain no objects")
     return {kind: sorted(of_kind, key=_created) for kind, of_kind in by_kind.items()}
 
 

@@ -74,7 +74,7 @@ def _add(policy: Manifest, cluster: Cluster, groups: PolicyGroups, notices: Noti
     selected = _selected(policy, cluster)
     directions = _directions(policy)
     if not selected.workloads:
-        notices.add("select no workload", policy.title)
+        notices.add("input_without_effect", "select no workload", policy.title)
     acls = []
     for direction in (INGRESS, EGRESS):
         applies = direction in directions and bool(selected.workloads)

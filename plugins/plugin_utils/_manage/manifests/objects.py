@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from itertools import chain
 from typing import Any, NamedTuple
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import address, expect
@@ -28,7 +29,7 @@ class Translation(NamedTuple):
     """The part of a document, notices about objects that have no effect, and the objects that were refused."""
 
     document: Row
-    notices: list[str]
+    notices: list[Diagnostic]
     refused: list[Refusal]
 
 
@@ -85,7 +86,7 @@ def translate(
         "logical_switches": _switches(places, services.acls, qos),
     }
     document = {"port_groups": port_groups, **{table: rows for table, rows in optional.items() if rows}}
-    return Translation(document, notices.texts(), list(refusals.found.values()))
+    return Translation(document, notices.warnings(), list(refusals.found.values()))
 
 
 def _switches(places: UsableSite, acls: list[Row], qos_rules: list[Row]) -> list[Row]:

@@ -90,7 +90,7 @@ class Services:
         if self._own_pods and (alias or manifest.spec.get("clusterIP") == "None"):
             return
         if not endpoints and not self._own_pods:
-            self._notices.add("select no workload", manifest.title)
+            self._notices.add("input_without_effect", "select no workload", manifest.title)
             return
         service = Service(manifest, endpoints, selected, self._places)
         row = {
@@ -99,14 +99,18 @@ class Services:
         }
         if service.named:
             self._notices.add(
-                "are not available at the name of their load balancer, since OVN needs its address", manifest.title
+                "input_not_supported",
+                "are not available at the name of their load balancer, since OVN needs its address",
+                manifest.title,
             )
         if service.headless:
             self._add_record(manifest, service, row)
         elif service.cluster_ips or service.external:
             self._add_balancers(manifest, service, row)
         else:
-            self._notices.add("have no address yet, which kubectl get -o yaml would show", manifest.title)
+            self._notices.add(
+                "input_without_effect", "have no address yet, which kubectl get -o yaml would show", manifest.title
+            )
 
     def _selected(self, manifest: Manifest, listed: Sequence[Endpoint]) -> list[Endpoint]:
         """Return the workloads that a Service selects.
@@ -161,9 +165,9 @@ class Services:
         backends = [end.workload for end in service.endpoints]
         self.known.append(KnownService(manifest.title, service.cluster_ips, service.balanced, backends))
         if service.external and "external_ips" not in places.ranges.networks:
-            self._notices.add(_UNCHECKED, manifest.title)
+            self._notices.add("service_can_take_address", _UNCHECKED, manifest.title)
         if service.cluster_ips and places.routers and places.cluster_ips_on_routers is None:
-            self._notices.add(_PUBLISHED, manifest.title)
+            self._notices.add("cluster_ips_published", _PUBLISHED, manifest.title)
 
     def _source_range_acls(self, manifest: Manifest, service: Service) -> list[Row]:
         allowed = source_ranges.ranges(manifest)

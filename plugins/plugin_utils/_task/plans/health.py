@@ -6,9 +6,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.acceptance import Acceptance
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport, Severity
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.risks import risk_texts
@@ -27,6 +30,7 @@ def health(
     limits: Mapping[str, Sequence[float]] | None = None,
     election_timer: int = 10000,
     groups: Mapping[str, Sequence[str]] | None = None,
+    accepted: Any = None,
 ) -> dict[str, Any]:
     """Evaluate the health of a deployment.
 
@@ -35,11 +39,13 @@ def health(
     :param limits: by name, the thresholds of a warning and of a problem that replace the defaults.
     :param election_timer: the wanted election timer of the clusters, in milliseconds.
     :param groups: the hosts of the other groups.
+    :param accepted: `ovn_accept_warnings`.
     """
     thresholds = _thresholds(limits or {})
     all_groups = {**(groups or {}), "ovn_central": central, "ovn_chassis": chassis}
     site = CheckedSite(hostvars, all_groups, thresholds, int(election_timer))
     report = check(site)
+    report.accept(partial(_is_accepted, Acceptance(accepted, "ovn_accept_warnings"), site))
     problems = _shown(report, site, Severity.PROBLEM)
     summary = HealthSummary(
         problems,
@@ -48,16 +54,23 @@ def health(
         report.state,
         risk_texts(report.risks),
         report.has_no_attached_workload,
+        report.accepted,
     )
     terminal = Terminal(site.responding_central_host, run_options=run_options())
     return {**report.result(terminal), "summary": summary.lines(terminal) + summary.next_step(terminal)}
+
+
+def _is_accepted(acceptance: Acceptance, site: CheckedSite, warning: Diagnostic) -> bool:
+    """The report names a gateway by its port, and the answer by its title. The user may have copied either."""
+    title = site.gateway_titles.get(warning.object, warning.object)
+    return acceptance.covers(warning) or acceptance.covers(warning._replace(object=title))
 
 
 def _shown(report: HealthReport, site: CheckedSite, severity: Severity) -> list[ShownFinding]:
     findings = []
     for group in report.groups(severity):
         places = [site.gateway_titles.get(place, place) for place in group.where]
-        findings.append(ShownFinding(places, group.prose, group.commands))
+        findings.append(ShownFinding(group.code, places, group.prose, group.commands))
     return findings
 
 

@@ -13,6 +13,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
+
 _COLLECTION = Path(__file__).resolve().parents[4]
 _ALIKE = 0.85  # of 1, as difflib compares
 _GROUP = re.compile(r"groups\['(ovn_\w+)'\]")
@@ -45,19 +47,26 @@ def inventory_names(groups: Mapping[str, Sequence[str]], variables: Iterable[str
     known = known_variables()
     endings = [name.removeprefix("ovn_") for name in known - known_groups]  # the common prefix makes no names similar
     refusals: list[str] = []
-    warnings: list[str] = []
+    warnings: list[Diagnostic] = []
     for group in sorted(groups.keys() - known_groups):
         meant = _nearest(group, known_groups)
         if meant and meant not in group and set(groups[group]) - set(groups.get(meant, ())):
-            message = f"Group {group}: northbound.ovn does not use this group; did you mean {meant}?"
+            unknown = Diagnostic(
+                "unknown_group", f"Group {group}", "northbound.ovn does not use this group", f"did you mean {meant}?"
+            )
             if meant in _NEEDED and not groups.get(meant):
-                refusals.append(message)
+                refusals.append(unknown.text)
             else:
-                warnings.append(message)
+                warnings.append(unknown)
     for variable in sorted(set(variables) - known):
         meant = _nearest(variable.removeprefix("ovn_"), endings)
         if meant:
             warnings.append(
-                f"Variable {variable}: northbound.ovn does not read this variable; did you mean ovn_{meant}?"
+                Diagnostic(
+                    "unknown_variable",
+                    f"Variable {variable}",
+                    "northbound.ovn does not read this variable",
+                    f"did you mean ovn_{meant}?",
+                )
             )
     return {"refusals": refusals, "warnings": warnings}

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ansible.errors import AnsibleError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import GROUPS
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.key_paths import misplaced_secrets
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play, TaskSettings
@@ -68,7 +69,7 @@ def role_checks(play: Play, role: str, complaints: str = "", group: str = "") ->
     refusals = misplaced_secrets(settings)
     refusals += _wrong_strategy(role, needs, play)
     refusals += variables_outside_inventory(role, play)
-    warnings: list[str] = []
+    warnings: list[Diagnostic] = []
 
     is_leaving = play.settings.get(f"{role}_state") == "absent"
     if not is_leaving:

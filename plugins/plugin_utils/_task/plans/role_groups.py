@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import GROUPS
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
 
@@ -38,10 +39,12 @@ def how_to_join(play: Play, group: str) -> str:
     return f"Add the host to {group}, for example with its whole {child} group. {children_lines(group, child)}"
 
 
-def outside_warning(play: Play, group: str) -> str:
+def outside_warning(play: Play, group: str) -> Diagnostic:
     """Return the warning for a host on which a role works, although the host is missing from the role's group."""
     consequence = "so the firewall rules and the playbooks do not treat it as one of these hosts"
-    return f"{play.host} is not in the {group} group, {consequence}. {how_to_join(play, group)}"
+    return Diagnostic(
+        "host_outside_group", play.host, f"is not in the {group} group, {consequence}.", how_to_join(play, group)
+    )
 
 
 def chassis_outside_group(play: Play, is_deployed: bool, has_full_access: bool) -> dict[str, Any]:
@@ -64,9 +67,11 @@ def _unlisted_chassis(play: Play, keeps_access: bool) -> dict[str, Any]:
         f"add the host to ovn_clients too. {_GUIDE}"
     )
     if keeps_access:
-        warning = (
-            f"{play.host} is a chassis, but is not in the ovn_chassis group, so it can have full access to both "
-            f"databases. {remedy}"
+        warning = Diagnostic(
+            "chassis_has_full_access",
+            play.host,
+            "is a chassis, but is not in the ovn_chassis group, so it can have full access to both databases.",
+            remedy,
         )
         return {"refusals": [], "warnings": [warning]}
     refusal = f"{play.host} is not in the ovn_chassis group, so it would be a chassis with full access. {remedy}"
@@ -82,8 +87,10 @@ def unlisted_certificate(play: Play, is_chassis: bool, has_access: bool) -> dict
         return _unlisted_chassis(play, keeps_access=has_access)
     if has_access:
         return {"refusals": [], "warnings": []}
-    warning = (
-        f"{play.host} is in no OVN group, so its certificate grants full access to both databases. If the host will "
-        f"run ovn-controller, it belongs in ovn_chassis. {how_to_join(play, 'ovn_chassis')}"
+    warning = Diagnostic(
+        "host_outside_group",
+        play.host,
+        "is in no OVN group, so its certificate grants full access to both databases.",
+        f"If the host will run ovn-controller, it belongs in ovn_chassis. {how_to_join(play, 'ovn_chassis')}",
     )
     return {"refusals": [], "warnings": [warning]}

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import default_address, stated_address
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
@@ -15,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import P
 _ALL_ADDRESSES = ("0.0.0.0", "::")
 
 
-def lone_overrides(role: str, play: Play, settings: Mapping[str, Any]) -> Iterator[str]:
+def lone_overrides(role: str, play: Play, settings: Mapping[str, Any]) -> Iterator[Diagnostic]:
     """Yield the warnings. They are not errors, because the plays of the other roles can have matching variables."""
     if role == "ovn_databases" and settings.get("ovn_databases_mode") != "active-backup":
         remotes = ["ovn_nb_remotes", "ovn_sb_remotes", "ovn_sb_admin_remotes"]
@@ -28,7 +29,7 @@ def lone_overrides(role: str, play: Play, settings: Mapping[str, Any]) -> Iterat
 
 def _listener_elsewhere(
     play: Play, settings: Mapping[str, Any], variable: str, remotes: Sequence[str]
-) -> Iterator[str]:
+) -> Iterator[Diagnostic]:
     value = settings.get(variable) or []
     listening = {
         stated_address({variable: entry}, variable) for entry in ([value] if isinstance(value, str) else value)
@@ -37,19 +38,25 @@ def _listener_elsewhere(
     if not address or not listening.isdisjoint([address, *_ALL_ADDRESSES]):
         return
     if not all(settings.get(name) for name in remotes):
-        yield (
-            f"{variable} of {play.host} does not include {address}, to which the other roles connect. Their daemons "
-            f"will lose this server. Use {address}, or set {', '.join(remotes)} for all hosts."
+        yield Diagnostic(
+            "listener_elsewhere",
+            play.host,
+            f"{variable} does not include {address}, to which the other roles connect. Their daemons will lose "
+            "this server.",
+            f"Use {address}, or set {', '.join(remotes)} for all hosts.",
         )
 
 
-def _name_without_certificate(play: Play, settings: Mapping[str, Any]) -> Iterator[str]:
+def _name_without_certificate(play: Play, settings: Mapping[str, Any]) -> Iterator[Diagnostic]:
     if not is_true(settings.get("ovn_controller_tls")) or settings.get("ovn_pki_mode") == "provided":
         return
     name = settings.get("ovn_controller_system_id")
     certified = settings.get("ovn_pki_common_name") or settings.get("ovn_system_id") or play.host
     if name and name != certified:
-        yield (
-            f"The chassis name of {play.host} is {name}, but the ovn_pki role issues its certificate for {certified}. "
-            "The Southbound then rejects the chassis. Set ovn_system_id in the inventory instead, which both roles use."
+        yield Diagnostic(
+            "chassis_name_not_certified",
+            play.host,
+            f"the chassis name is {name}, but the ovn_pki role issues its certificate for {certified}. The "
+            "Southbound then rejects the chassis.",
+            "Set ovn_system_id in the inventory instead, which both roles use.",
         )

@@ -45,6 +45,7 @@ class ApplySettings:
     protect_running: Any = False
     allow_interruptions: Any = ()
     probe_uplinks: bool = True
+    is_scratch_site: bool = False  # a suggested command would go to the inventory's real hosts
 
 
 class ApplyRun:
@@ -109,13 +110,15 @@ class ApplyRun:
     def _review(self) -> Result:
         digest = ",".join(names_in(self._settings.digest))
         planned = self._site.plan("review", self._settings.diff, digest=digest, **self._options())
-        for line in report.abandoned_lines(self._site.run, planned):
-            self._site.host.add_warning(line)
+        for warning in report.abandoned_owners(self._site.run, planned):
+            self._site.host.add_warning(warning, in_answer=True)
         report.check_plans(planned, "ovn_apply_digest")
 
         reason = self._reason(planned)
         if reason and report.changing(planned):
             raise StepFailed([f"The test in the sandbox failed: {reason}"])
+        if reason and self._settings.is_scratch_site:
+            raise StepFailed([f"The test on the scratch site failed: {reason}"])
         if reason:
             next_step = explain_lines(self.failures, self._settings.expectations)
             raise StepFailed([f"The test on the site failed: {reason}", *next_step])
@@ -147,8 +150,9 @@ class ApplyRun:
     def _notes(self, planned: Result, outcome: Result) -> list[str]:
         """Return what the answer of a successful run says beside the change."""
         run = self._site.run
-        notes = [*report.abandoned_lines(run, planned), *report.skipped_lines(run, planned)]
-        if joining := [plan["owner"] for plan in planned["plans"] if plan["is_staged"] and not plan["changed"]]:
+        notes = report.skipped_lines(run, planned)
+        unchanged = [plan["owner"] for plan in planned["plans"] if plan["is_staged"] and not plan["changed"]]
+        if joining := [owner for owner in unchanged if planned["repositories"].get(owner) != planned["repository"]]:
             notes.append(f"Unchanged owners to record for the repository {planned['repository']}: {', '.join(joining)}")
         test = outcome.get("test") or planned.get("test")
         notes += [*report.unresponsive_lines(outcome), *tested_lines(test, len(self._settings.expectations))]
@@ -175,8 +179,9 @@ class ApplyRun:
             return RunAnswer(["The Northbound matches the documents: no change.", *notes])
 
         details = report.change_lines(planned, self._settings.diff)
-        ending = [*notes, f"To review a rollback, run: {report.undo_review_command(owners)}"]
-        return RunAnswer(arranged(f"Applied the change of {', '.join(owners)}.", details, ending), changed=True)
+        if not self._settings.is_scratch_site:
+            notes.append(f"To review a rollback, run: {report.undo_review_command(owners)}")
+        return RunAnswer(arranged(f"Applied the change of {', '.join(owners)}.", details, notes), changed=True)
 
     def _rolled_back(self, outcome: Result) -> RunAnswer:
         for later in outcome["rollback"]["overtaken"]:

@@ -27,7 +27,8 @@ def find_drift(site: DocumentSite, repository: str, trusted: Any) -> RunAnswer:
         return RunAnswer([_UNKNOWN, *e.lines], report.FAILED)
 
     errors = [f"{error['owner']}: the comparison failed: {error['message']}" for error in planned["errors"]]
-    differences = [*difference_lines(planned, trusted), *report.abandoned_lines(site.run, planned)]
+    abandoned = [warning.text for warning in report.abandoned_owners(site.run, planned)]
+    differences = [*difference_lines(planned, trusted), *abandoned]
     ending = report.skipped_lines(site.run, planned)
     if not errors and not differences:
         return RunAnswer([f"The Northbound matches the documents of {few(site.owners)}.", *ending])

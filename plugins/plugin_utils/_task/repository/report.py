@@ -9,6 +9,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import (
     MOST_DETAILS,
@@ -20,10 +21,12 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers
 from .site import Result, RunAnswer, StepFailed
 
 FAILED = "The reason follows."
-_ABANDONED = (
-    "apply has written this owner, and its rows remain, but it has no directory here. "
+_ABANDONED = Diagnostic(
+    "owner_without_directory",
+    "",
+    "apply has written this owner, and its rows remain, but it has no directory here.",
     "If another repository has it, give each repository a name in ovn_documents_repository, and apply both. "
-    "Otherwise, restore the directory, and apply it with state: absent or an empty document."
+    "Otherwise, restore the directory, and apply it with state: absent or an empty document.",
 )
 _REVIEW_AGAIN = "Review it again with --check --diff."
 
@@ -112,10 +115,10 @@ def undo_review_command(owners: Sequence[str]) -> str:
     return playbook_command("undo", "-e", f"ovn_owner={shlex.quote(','.join(owners))}", "--check")
 
 
-def abandoned_lines(run: Mapping[str, Any], planned: Result) -> list[str]:
+def abandoned_owners(run: Mapping[str, Any], planned: Result) -> list[Diagnostic]:
     """Name the owners of this repository that have lost their directory."""
     absent = _without_directory(run, planned)
-    return [f"{owner}: {_ABANDONED}" for owner, name in absent.items() if name == planned["repository"]]
+    return [_ABANDONED.within(owner) for owner, name in absent.items() if name == planned["repository"]]
 
 
 def skipped_lines(run: Mapping[str, Any], planned: Result) -> list[str]:

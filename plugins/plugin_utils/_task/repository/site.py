@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple, Protocol
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import failure_lines
 
 Result = dict[str, Any]
@@ -30,8 +30,8 @@ class CentralHost(Protocol):
     def show(self, diff: Result) -> None:
         """Print a diff."""
 
-    def add_warning(self, warning: str) -> None:
-        """Add a warning to the task."""
+    def add_warning(self, warning: Diagnostic, in_answer: bool = False) -> None:
+        """Add a warning to the task. An important one is repeated in the answer."""
 
 
 class HostLost(Exception):
@@ -89,15 +89,11 @@ class DocumentSite:
     def plan(self, step: str, diff: bool, **options: Any) -> Result:
         """Run a step that plans all owners, and show its diffs and warnings."""
         planned: Result = succeeded(self._call(step, self.owners, diff, options))["outcome"]
-        owners_by_warning: dict[str, list[str]] = {}
         for plan in planned["plans"]:
             if diff and plan["changed"]:
                 self.host.show(plan["diff"])
-            for warning in dict.fromkeys(plan["advice"]):
-                owners_by_warning.setdefault(warning, []).append(plan["owner"])
-
-        for warning, owners in owners_by_warning.items():
-            self.host.add_warning(f"{warning} (in {few(owners)})" if len(self.owners) > 1 else warning)
+            for record in plan["advice"]:
+                self.host.add_warning(_of_owner(Diagnostic(**record), plan["owner"]))
         return planned
 
     def write(self, planned: Result, **options: Any) -> Result:
@@ -120,3 +116,10 @@ class DocumentSite:
             "user": self.run["user"],
         }
         return self.host.call({**self.defaults["topology"], **of_run, **given}, diff)
+
+
+def _of_owner(warning: Diagnostic, owner: str) -> Diagnostic:
+    """Start the object with its owner, which a network then need not repeat."""
+    if warning.object == f"network {owner}":
+        return warning._replace(object=owner)
+    return warning.within(owner)

@@ -11,6 +11,7 @@ from difflib import SequenceMatcher
 from itertools import product
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.inventory import known_variables
 
 from .settings import names_in
@@ -28,8 +29,8 @@ _ALIKE = 0.8  # of 1; two swapped letters in "owner" leave this much
 _ALIKE_WITH_PREFIX = 0.85
 
 
-def near_misses(playbook: str, variables: Mapping[str, Any]) -> dict[str, str]:
-    """Return a message for each variable whose name resembles that of a guard.
+def near_misses(playbook: str, variables: Mapping[str, Any]) -> dict[str, Diagnostic]:
+    """Return a warning for each variable whose name resembles that of a guard.
 
     :param variables: all variables of the host, before templating.
     """
@@ -38,11 +39,13 @@ def near_misses(playbook: str, variables: Mapping[str, Any]) -> dict[str, str]:
     if "awx_job_id" not in variables and variables.keys().isdisjoint(set(_DIGESTS).intersection(GUARDS[playbook])):
         known -= set(_DIGESTS)
 
-    messages = {}
+    warnings = {}
     for name, guard in product(sorted(variables.keys() - known), GUARDS[playbook]):
         if _resembles(name, guard) and name not in str(variables.get(guard)):  # the guard's template can use it
-            messages[name] = f"{name}: this playbook does not read this variable; did you mean {guard}?"
-    return messages
+            warnings[name] = Diagnostic(
+                "unknown_variable", name, "this playbook does not read this variable", f"did you mean {guard}?"
+            )
+    return warnings
 
 
 def _resembles(name: str, guard: str) -> bool:

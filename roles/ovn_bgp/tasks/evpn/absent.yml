@@ -11,6 +11,7 @@
   northbound.ovn.chassis:
     evpn_local_ip: []
     evpn_vxlan_ports: []
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   when: __ovn_bgp_existing_units | length > 0
 
 - name: Remove the FRR and network device files

@@ -3,6 +3,7 @@
   northbound.ovn.logical_switch:
     name: "{{ item.name }}"
     other_config: "{{ item.other_config }}"
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   module_defaults:
     northbound.ovn.logical_switch: "{{ __ovn_names_northbound }}"
   loop: "{{ __ovn_bgp_plan.switches }}"
@@ -15,6 +16,7 @@
   northbound.ovn.chassis:
     evpn_local_ip: ["{{ __ovn_bgp_plan.vtep }}"]
     evpn_vxlan_ports: [4789]
+    accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
   when: not __ovn_bgp_fresh
 
 - name: Write the FRR configuration

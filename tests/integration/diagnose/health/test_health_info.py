@@ -75,7 +75,7 @@ def findings(site: Site) -> list[HealthFinding]:
 def repair(site: Site, words: str) -> None:
     """Expect one finding, which its command removes."""
     (finding,) = findings(site)
-    assert words in finding.prose
+    assert words in finding.diagnostic.text
     (command,) = finding.commands
     site.nb.ctl("--wait=sb", *command.words[1:])
     assert findings(site) == []
@@ -84,7 +84,7 @@ def repair(site: Site, words: str) -> None:
 def test_next_hops_inside_ovn(site: Site) -> None:
     change(site, "lr-route-add edge 10.9.0.0/16 10.0.0.5 -- lr-route-add edge 10.8.0.0/16 discard")
     (finding,) = findings(site)
-    assert "belongs to vpn, which no chassis has claimed" in finding.prose
+    assert "belongs to vpn, which no chassis has claimed" in finding.diagnostic.text
     site.sb.ctl("lsp-bind", "vpn", "gw1")
     change(site, "--ecmp lr-route-add edge 10.9.0.0/16 10.0.0.6")
     repair(site, "10.0.0.6, the next hop of the route 10.9.0.0/16, belongs to no port")
@@ -113,7 +113,7 @@ def test_rule_that_ovn_cannot_parse(site: Site) -> None:
     change(site, "--name=postgres acl-add web to-lport 2 'ip4.src == $web_server' allow")
     (finding,) = findings(site)
     assert (finding.severity, finding.where) == (Severity.PROBLEM, "web")
-    assert finding.prose.startswith("OVN ignores the ACL postgres: there is no address set web_server.")
+    assert finding.diagnostic.message.startswith("OVN ignores the ACL postgres: there is no address set web_server.")
     change(site, "create Address_Set name=web_server")
     assert findings(site) == []
 

@@ -150,13 +150,14 @@ def test_network_built_step_by_step(bench: Bench) -> None:
     assert not _warnings(bench, "logical_switch_port", {"name": "web-1", "state": "absent"})
 
 
-def test_many_equal_conflicts_give_one_warning(bench: Bench) -> None:
+def test_many_equal_conflicts_are_counted(bench: Bench) -> None:
     _shop(bench)
     ports = [{"name": f"vm-{number}", "addresses": [f"02:00:00:00:99:99 10.3.0.{number}"]} for number in range(200)]
-    outside, duplicate = _warnings(bench, "topology", {"document": _document({"ports": ports})})
-    assert "199 more addresses outside of their subnet" in outside
+    warnings = _warnings(bench, "topology", {"document": _document({"ports": ports})})
+    *outside, more, duplicate = warnings
+    assert (len(outside), more) == (10, "190 more warnings of this kind")
     assert "and 194 more" in duplicate
-    assert max(len(outside), len(duplicate)) < 500
+    assert max(map(len, warnings)) < 500
     assert len(bench.module("address_conflict_info", {})["conflicts"]) == 201
 
 

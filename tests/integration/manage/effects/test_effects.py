@@ -55,7 +55,7 @@ def route(prefix: str, nexthop: str, **more: Any) -> Args:
             "logical_router_static_route",
             route("172.16.0.0/24", NEAR),
             route("172.16.1.0/24", FAR, router="branch"),
-            "Logical_Router_Static_Route 172.16.1.0/24 via 203.0.113.9 has no effect",
+            "Logical_Router_Static_Route 172.16.1.0/24 via 203.0.113.9: has no effect",
         ),
         (
             "logical_router_policy",
@@ -67,13 +67,13 @@ def route(prefix: str, nexthop: str, **more: Any) -> Args:
                 "action": "reroute",
                 "nexthops": [FAR],
             },
-            "Logical_Router_Policy 8 'ip4.src == 10.1.0.12' reroute has no effect",
+            "Logical_Router_Policy 8 'ip4.src == 10.1.0.12' reroute: has no effect",
         ),
         (
             "nat",
             {"router": "edge", "type": "dnat_and_snat", "external_ip": "192.0.2.30", "logical_ip": "10.1.0.12"},
             {"router": "plain", "type": "snat", "external_ip": "192.0.2.31", "logical_ip": "10.55.0.0/24"},
-            "NAT snat 192.0.2.31 10.55.0.0/24 has no effect",
+            "NAT snat 192.0.2.31 10.55.0.0/24: has no effect",
         ),
         (
             "logical_switch_port",
@@ -85,7 +85,7 @@ def route(prefix: str, nexthop: str, **more: Any) -> Args:
             "logical_switch_port",
             {"switch": "db", "name": "db-3", "addresses": ["unknown"]},
             {"switch": "db", "name": "db-4", "addresses": ["dynamic"]},
-            "Logical_Switch_Port db-4 has no IP address from OVN, since the switch db has no subnet",
+            "Logical_Switch_Port db-4: has no IP address from OVN, since the switch db has no subnet",
         ),
     ],
     ids=["route", "policy", "nat", "address", "dynamic"],
@@ -240,14 +240,14 @@ def test_a_document(site: Site, many: bool, monkeypatch: pytest.MonkeyPatch) -> 
         "topology",
         {"document": {"logical_routers": routers, "logical_switches": [{"name": "web", "ports": ports}]}},
     )
-    assert warning.startswith(f"Logical_Router_Static_Route 172.31.{many:d}.0/24 via {FAR} has no effect")
+    assert warning.startswith(f"Logical_Router_Static_Route 172.31.{many:d}.0/24 via {FAR}: has no effect")
 
 
 def test_many_at_once(site: Site) -> None:
     routes = [{"ip_prefix": f"172.21.{number}.0/24", "nexthop": FAR} for number in range(30)]
     warnings = run(site, "topology", {"document": {"logical_routers": [{"name": "branch", "static_routes": routes}]}})
-    assert len(warnings) == 21
-    assert warnings[-1].startswith("10 more")
+    (warning,) = warnings
+    assert " and 25 more: has no effect" in warning
 
 
 def test_example_in_the_guide(site: Site) -> None:
@@ -282,7 +282,7 @@ def test_warnings_with_batches(site: Site) -> None:
         "logical_routers": [{"name": "branch", "static_routes": [{"ip_prefix": "172.16.9.0/24", "nexthop": FAR}]}]
     }
     (warning,) = run(site, "topology", {"document": document, "batch": 1})
-    assert "172.16.9.0/24 via 203.0.113.9 has no effect" in warning
+    assert "172.16.9.0/24 via 203.0.113.9: has no effect" in warning
 
 
 def test_ports_that_ovn_northd_ignores(site: Site) -> None:
@@ -295,7 +295,7 @@ def test_ports_that_ovn_northd_ignores(site: Site) -> None:
     assert "options:chassis already binds the whole router" in warning
     site.nb.ctl("set", "Logical_Router_Port", "bound-1", "mac=nonsense")
     (warning,) = run(site, "logical_router_port", {**port, "mac": None, "gateway_chassis": []})
-    assert "bound-1 has no effect, since ovn-northd creates no port binding" in warning
+    assert "bound-1: has no effect, since ovn-northd creates no port binding" in warning
     assert run(site, "logical_router", {"name": "bound", "state": "absent"}) == []
 
 
@@ -438,7 +438,7 @@ def test_a_changed_port_leaves_routes_without_a_path(site: Site) -> None:
     assert "10.56.0.9 (next hop of route 10.57.0.0/24) is outside" in changed
     assert run(site, "logical_router_port", port) == []
     (removed,) = run(site, "logical_router_port", {"name": "plain-2", "state": "absent"})
-    assert "10.57.0.0/24 via 10.56.0.9 has no effect" in removed
+    assert "10.57.0.0/24 via 10.56.0.9: has no effect" in removed
     assert (
         run(
             site,

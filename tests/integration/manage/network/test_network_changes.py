@@ -22,7 +22,7 @@ from ansible_collections.northbound.ovn.tests.support.network_databases import (
     team,
 )
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import run_module, texts_of
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 
 DROP = {"direction": "to-lport", "priority": 1003, "match": "tcp.dst == 23", "action": "drop"}
@@ -110,6 +110,18 @@ EDITS: list[tuple[dict[str, Any], list[str]]] = [
             "+ group db: allows any protocol to subnet db (10.2.0.0/24, fd00:2::/64), 192.0.2.53",
             "- group db: allows tcp 5432 from group web",
         ],
+    ),
+    (
+        {"subnets/db": None, "subnets/data": BANK["subnets"]["db"], "workloads/db-1/subnet": "data"},
+        ["~ subnet data: renamed from db"],
+    ),
+    (
+        {
+            "security_groups/db": None,
+            "security_groups/pg": BANK["security_groups"]["db"],
+            "workloads/db-1/groups": ["pg"],
+        },
+        ["~ group pg: renamed from db"],
     ),
     ({"security_groups/closed": []}, ["+ group closed, without rules"]),
     (
@@ -360,7 +372,7 @@ def test_edits_of_refusals_routes_and_peers(site: Networks) -> None:
     wrong = []
     for edits, lines, losses in GUARDED_EDITS:
         result = run(site, edited(guarded, edits), check=True)
-        warnings = list(filter(LOSSES.match, warning_texts(result)))
+        warnings = texts_of(result, "network_loss")
         if (result["changes"], warnings) != (lines, [f"network shop: the task {losses}."] * bool(losses)):
             wrong.append((edits, result["changes"], warnings))
     assert not wrong, "\n".join(map(str, wrong))

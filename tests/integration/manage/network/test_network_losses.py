@@ -24,7 +24,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.hi
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership import journal
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, shop, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import LOSSES, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import run_module, texts_of, warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
 
@@ -70,7 +70,7 @@ def changed(options: dict[str, Any], path: tuple[Any, ...], value: Any) -> dict[
 
 
 def losses(result: dict[str, Any]) -> str:
-    return "".join(filter(LOSSES.match, warning_texts(result)))
+    return "".join([*texts_of(result, "network_loss"), *texts_of(result, "backup_written")])
 
 
 @pytest.mark.slow

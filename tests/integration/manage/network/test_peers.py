@@ -128,7 +128,7 @@ def test_both_sides_at_once(site: Networks, monkeypatch: pytest.MonkeyPatch) -> 
         record.Record.review(*arguments)
 
     monkeypatch.setattr(record.Record, "review", interrupted)
-    site.apply(crm(), warns=WAITS)  # of the inner task, since both run in this process
+    site.apply(crm())
     assert of_peers(site) == LINKED
 
 

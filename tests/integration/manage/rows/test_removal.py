@@ -116,7 +116,7 @@ def test_set_in_a_match(bench: Bench, module: str, args: dict[str, Any], match: 
     rule = {"direction": "to-lport", "priority": 1, "match": match, "action": "drop"}
     bench.module("acl", {"switch": "lan", **rule})
     (text,) = _texts(bench.module(module, {"name": args["name"], "state": "absent"}, warnings=True))
-    assert f'"{args["name"]}" is still used by 1 matches' in text
+    assert f'"{args["name"]}": is still used by 1 matches' in text
     assert match in text
     bench.module("acl", {"switch": "lan", **rule, "state": "absent"})
     document = {f"{module}s": [args], "logical_switches": [{"name": "lan", "acls": [rule]}]}
@@ -147,7 +147,7 @@ def test_meter_of_an_acl(bench: Bench) -> None:
         },
     )
     (text,) = _texts(bench.module("meter", {"name": "slow", "state": "absent"}, warnings=True))
-    assert 'Meter "slow" is still used by ACL' in text
+    assert 'Meter "slow": is still used by ACL' in text
 
 
 def test_template_variables(bench: Bench) -> None:

@@ -102,9 +102,11 @@ def test_packet_with_the_address_of_a_workload(directory: Path, guarded: bool) -
 def test_warning() -> None:
     """It contains the policy that the network needs."""
     assert [*spoofing_warnings(nodes(_shop(guarded=True), Problems()))] == []
-    (text,) = spoofing_warnings(nodes(_shop(guarded=False), Problems()))
-    assert text.startswith("logical_routers[0].ports[2]: ")
-    assert text.endswith('add a policy that drops inport == "edge-public" && ip4.src == {10.1.0.0/24, 10.2.0.0/24}')
+    (warning,) = spoofing_warnings(nodes(_shop(guarded=False), Problems()))
+    assert warning.text.startswith("logical_routers[0].ports[2]: ")
+    assert warning.text.endswith(
+        'add a policy that drops inport == "edge-public" && ip4.src == {10.1.0.0/24, 10.2.0.0/24}'
+    )
     assert [*spoofing_warnings(nodes({**_shop(guarded=False), "port_groups": []}, Problems()))] == [], (
         "no rule trusts an address"
     )
@@ -117,7 +119,7 @@ def test_warning_covers_routed_subnets() -> None:
         {"ip_prefix": "172.16.0.0/16", "nexthop": "10.1.0.11"},
         {"ip_prefix": "172.17.0.0/16", "nexthop": "192.0.2.254"},
     ]
-    (text,) = spoofing_warnings(nodes(document, Problems()))
-    assert text.endswith("{10.1.0.0/24, 10.2.0.0/24, 172.16.0.0/16}")
-    router["policies"][0]["match"] = text.partition("drops ")[2]
+    (warning,) = spoofing_warnings(nodes(document, Problems()))
+    assert warning.text.endswith("{10.1.0.0/24, 10.2.0.0/24, 172.16.0.0/16}")
+    router["policies"][0]["match"] = warning.text.partition("drops ")[2]
     assert [*spoofing_warnings(nodes(document, Problems()))] == []

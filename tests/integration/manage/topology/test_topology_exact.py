@@ -258,7 +258,7 @@ def test_mistakes_do_not_remove_the_network(bench: Bench) -> None:
         warnings=True,
     )
     for words in (
-        "ports that are up, so their traffic stops: web-1'",
+        "ports that are up, so their traffic stops: web-1 [",
         "traffic may pass: to-lport 1 ip4",
         "acls: has no value",
     ):

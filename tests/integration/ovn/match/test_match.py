@@ -125,7 +125,7 @@ def _warnings(bench: Bench, module: str, args: dict[str, Any]) -> list[str]:
     """Return the warnings, which are the same in check mode, for real, and without a change."""
     results: list[Result] = [bench.module(module, args, check=check, warnings=True) for check in (True, False, False)]
     assert [result["changed"] for result in results] == [True, True, False]
-    texts = [warning_texts(result) for result in results]
+    texts = [warning_texts(result, without=["similar_row"]) for result in results]
     assert texts[0] == texts[1] == texts[2]
     return texts[0]
 
@@ -160,7 +160,7 @@ def test_matches_without_warnings(bench: Bench) -> None:
     bench.run(
         "acl", [Step({**ACL, "match": "outport == @web && ip4.src == {$admins, $web_ip4} && ip4.dst == $web_ip4"})]
     )
-    bench.run("acl", [Step({**ACL, "match": "0 && outport == @nothing", "check_match": False})])
+    bench.run("acl", [Step({**ACL, "match": "0 && outport == @nothing", "check_match": False, "additional": True})])
 
 
 def test_port_groups_without_ports(bench: Bench) -> None:
@@ -332,6 +332,6 @@ def test_many_names_are_read_at_once(bench: Bench) -> None:
     bench.module("address_set", {"name": "set0"})
     text = " || ".join(f"ip4.src == $set{number}" for number in range(40))
     warnings = _warnings(bench, "acl", {**ACL, "match": text})
-    assert len(warnings) == 21
-    assert warnings[-1] == "19 more warnings about matches"
+    assert len(warnings) == 11
+    assert warnings[-1] == "29 more warnings of this kind"
     assert not [warning for warning in warnings if "address set set0;" in warning]

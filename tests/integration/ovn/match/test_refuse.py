@@ -128,7 +128,7 @@ def test_contradictions(bench: Bench, one: Args, other: Args, refused: bool) -> 
     bench.module("address_set", {"name": "admins", "addresses": ["10.9.0.0/24", "10.9.1.1"]})
     rule = {"switch": "s", "direction": "to-lport", "priority": 5}
     put(bench, {**rule, "action": "drop", **one})
-    args = {**rule, "action": "allow-related", "refuse": [CONTRADICTING], **other}
+    args = {**rule, "action": "allow-related", "refuse": [CONTRADICTING], "additional": True, **other}
     if refused:
         bench.refused(
             "acl", args, CONTRADICTING, f"5 '{one['match']}' ", f"5 '{other['match']}' ", "OVN then applies either"

@@ -94,7 +94,7 @@ def test_empty_value_in_the_identity(bench: Bench) -> None:
         "logical_router_static_route",
         [
             Step({**route, "output_port": "out"}),
-            Step({**route, "output_port": ""}, row={"output_port": None}),
+            Step({**route, "output_port": "", "additional": True}, row={"output_port": None}),
             Step({**route, "output_port": "", "state": "absent"}),
             Step(route, changed=False, row={"output_port": "out"}),
         ],

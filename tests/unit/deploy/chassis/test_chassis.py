@@ -231,7 +231,9 @@ def test_other_keys() -> None:
 
 def warnings_for(keys: dict[str, Any], running: str, **more: str) -> str:
     step = engine.plan(options.desired(keys, "h1"), {})
-    return " ".join(engine.warnings(keys, {"system-id": "h1", **step.after, **more}, running))
+    return " ".join(
+        warning.text for warning in engine.warnings(keys, {"system-id": "h1", **step.after, **more}, running)
+    )
 
 
 def test_warnings() -> None:

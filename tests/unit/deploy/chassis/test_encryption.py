@@ -25,4 +25,4 @@ def test_no_central_host_has_written():
 )
 def test_run_could_not_try(unprepared, is_unknown_site, reason):
     [warning] = encryption_report([], unprepared, is_unknown_site)["warnings"]
-    assert reason in warning
+    assert reason in warning.text

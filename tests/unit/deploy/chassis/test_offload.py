@@ -83,5 +83,5 @@ def test_accepted() -> None:
 def test_policy_without_offload() -> None:
     settings = {"tc_policy": "skip_sw"}
     (warning,) = warnings(settings, plan(settings, {}))
-    assert "has no effect" in warning
+    assert "has no effect" in warning.text
     assert not list(warnings(settings, plan(settings, BY_HAND)))

@@ -122,7 +122,7 @@ def test_mtu_of_workloads(settings: dict[str, Any], mtu: int) -> None:
 
 
 def test_loop() -> None:
-    assert "eth1 and eth2 form a loop" in plan({"interfaces": ["eth1", "eth2"]})["warnings"][0]
+    assert "eth1 and eth2 form a loop" in plan({"interfaces": ["eth1", "eth2"]})["warnings"][0].text
 
 
 def test_address_is_removed_before_its_ip_version(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -138,7 +138,7 @@ def test_server_without_contact_to_its_leader_is_restarted() -> None:
     )
     result = plan(DB, "raft", addresses(*seen), seen)
     assert (result["restart"], set(actions(result).values()), result["refusals"]) == (["c2"], {"keep"}, [])
-    assert "the server on c2 is running, but does not respond to its leader" in result["warnings"][0]
+    assert "the server on c2 is running, but does not respond to its leader" in result["warnings"][0].text
     assert (result["restart_first"], result["restart_last"]) == (["c2"], [])
     seen["c2"]["running"] = False
     assert plan(DB, "raft", addresses(*seen), seen)["restart"] == []
@@ -232,7 +232,7 @@ def test_new_members_join_the_existing_cluster() -> None:
 def test_warning_while_the_cluster_has_an_even_size() -> None:
     result = plan(DB, "raft", addresses("c1", "c2"), {**cluster("c1"), "c2": member(host="c2")})
     assert actions(result)["c2"] == "join"
-    assert "even number" in result["warnings"][0]
+    assert "even number" in result["warnings"][0].text
 
 
 def refusal(mode: str, hosts: tuple[str, ...], seen: dict[str, Any], leaving: dict[str, Any] | None = None) -> str:

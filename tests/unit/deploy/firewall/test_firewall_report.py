@@ -59,9 +59,9 @@ def test_rules_of_a_host() -> None:
 
 def test_access_that_the_other_roles_leave() -> None:
     [unfiltered] = firewall_report([], {}, {}, False, unfiltered=["c1", "c2"])["warnings"]
-    assert "the database ports of c1, c2 have no filter" in unfiltered
+    assert "the database ports of c1, c2 have no filter" in unfiltered.text
     [kept] = firewall_report(["c1"], {"c1": {"kept": ["192.0.2.1"]}}, {"c1": SKIPPED}, False)["warnings"]
-    assert kept.startswith("c1 still admits 192.0.2.1")
+    assert kept.text.startswith("c1: still admits 192.0.2.1")
 
 
 def test_hosts_that_could_not_block_a_chassis() -> None:
@@ -71,12 +71,12 @@ def test_hosts_that_could_not_block_a_chassis() -> None:
         {"item": "c3", "failed": True, "msg": "Missing sudo password"},
     ]
     tolerant = filter_extension_report(results, tolerates_errors=True)
-    assert ([warning[:2] for warning in tolerant["warnings"]], tolerant["refusals"]) == (["c2", "c3"], [])
+    assert ([warning.object for warning in tolerant["warnings"]], tolerant["refusals"]) == (["c2", "c3"], [])
     assert filter_extension_report(results, tolerates_errors=False)["refusals"] == ["c3: Missing sudo password"]
 
 
 def test_new_chassis_of_a_site_without_a_filter() -> None:
     results = [{"item": "c1", "had_rules": False}, {"item": "c2", "had_rules": True}, {"item": "c3", "skipped": True}]
     [warning] = filter_extension_report(results, tolerates_errors=True, expects_filters=True)["warnings"]
-    assert "the database ports of c1 have no filter" in warning
+    assert "the database ports of c1 have no filter" in warning.text
     assert filter_extension_report(results, tolerates_errors=True)["warnings"] == []

@@ -132,7 +132,7 @@ def test_service_that_systemd_starts_again_and_again():
     with pytest.raises(model.InstallationFailed, match="a has failed after its start"):
         systemd.check_started(run, [model.ListedUnit("a")])
     (warning,) = systemd.check_started(run, [model.ListedUnit("a", may_retry=True)])
-    assert warning.startswith("a is not running")
+    assert (warning.code, warning.object) == ("service_not_running", "a")
 
 
 def test_first_record_restarts_no_daemon(host, tmp_path):

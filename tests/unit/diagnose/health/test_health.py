@@ -251,7 +251,13 @@ def test_no_filter_is_intended() -> None:
 def test_address_conflicts_are_warnings() -> None:
     hosts = site()
     for result, says in (
-        ({"conflicts": [{}], "summary": ["two ports have 10.1.0.11"]}, "10.1.0.11"),
+        (
+            {
+                "conflicts": [{}],
+                "summary": [{"code": "duplicate_address", "object": "web", "message": "two ports have 10.1.0.11"}],
+            },
+            "10.1.0.11",
+        ),
         ({"msg": "timed out"}, "not checked"),
     ):
         hosts["c2"]["addresses"] = result
@@ -414,7 +420,7 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
             "h1.controller.findings",
             [finding("no_link", network="public")],
             "problem",
-            "move its gateways. Run ansible-playbook northbound.ovn.drain",
+            "move its gateways. [no_link] Run ansible-playbook northbound.ovn.drain",
         ),
         (
             "h1.controller.chassis.mtu.too_large",
@@ -586,12 +592,12 @@ def test_chassis_known_to_one_side_only() -> None:
     lines = report(hosts)["lines"]
     assert (
         "PROBLEM  h2: the chassis is not registered in the Southbound. Start ovn-controller on the host, "
-        "and check it with controller_info."
+        "and check it with controller_info. [chassis_not_registered]"
     ) in lines
     assert (
         "warning  h9: the chassis is not in the inventory. If its host still runs, add it to the ovn_chassis group: "
         "outside that group, it can have full access to the databases. If it is gone for good, "
-        "run northbound.ovn.remove_chassis with ovn_host=h9."
+        "run northbound.ovn.remove_chassis with ovn_host=h9. [chassis_not_in_inventory]"
     ) in lines
 
 
@@ -749,9 +755,11 @@ def test_lost_member_is_one_problem() -> None:
         "c2: only 0 % of the disk with /var/lib/ovn is free, "
         "and the file of OVN_Northbound and OVN_Southbound is damaged"
     )
-    assert text.endswith("then replace the member. Run ansible-playbook northbound.ovn.replace_member -e ovn_host=c2")
+    assert text.endswith(
+        "then replace the member. [disk_full] Run ansible-playbook northbound.ovn.replace_member -e ovn_host=c2"
+    )
     hosts["c2"] = {"daemons": {"unreachable": True, "msg": "timed out"}}
-    assert problems(hosts) == ["c2: unreachable: timed out"]
+    assert problems(hosts) == ["c2: unreachable: timed out [host_unreachable]"]
     hosts["c2"] = {
         name: {"msg": f"{name} failed", "module_stderr": "OSError: No space left on device"}
         for name in ("daemons", "tls")
@@ -845,8 +853,13 @@ def test_same_problem_on_many_hosts_is_one_finding() -> None:
     for host in chassis:
         hosts[host] = {"daemons": {"unreachable": True, "msg": "timed out"}}
     found = report(hosts, chassis)
-    assert found["problems"][0] == {"about": "hosts", "where": chassis, "text": "unreachable: timed out"}
-    assert "PROBLEM  h0, h1, h2, h3, h4 and 995 more: unreachable: timed out" in found["lines"]
+    assert found["problems"][0] == {
+        "code": "host_unreachable",
+        "about": "hosts",
+        "where": chassis,
+        "text": "unreachable: timed out",
+    }
+    assert "PROBLEM  h0, h1, h2, h3, h4 and 995 more: unreachable: timed out [host_unreachable]" in found["lines"]
 
 
 def test_southbound_is_unreadable_for_one_or_all_hosts() -> None:
@@ -858,6 +871,7 @@ def test_southbound_is_unreadable_for_one_or_all_hosts() -> None:
         put(hosts, f"{host}.chassis", refused)
     assert report(hosts)["problems"] == [
         {
+            "code": "southbound_not_checked",
             "about": "databases",
             "where": [],
             "text": "Chassis and ports were not all checked: not in touch with its cluster",
@@ -886,7 +900,12 @@ def test_same_problem_of_many_ports_is_one_finding() -> None:
     ]
     put(hosts, "c1.ports.ports", down)
     assert report(hosts)["warnings"] == [
-        {"about": "ports", "where": ["web-1", "web-2"], "text": "No interface has external_ids:iface-id=NAME."}
+        {
+            "code": "port_down",
+            "about": "ports",
+            "where": ["web-1", "web-2"],
+            "text": "No interface has external_ids:iface-id=NAME.",
+        }
     ]
     put(hosts, "c1.ports.ports", down[:1])
     assert report(hosts)["warnings"][0]["text"] == "No interface has external_ids:iface-id=web-1."
@@ -1004,8 +1023,12 @@ def with_next_hop(active: HopReply, standby: HopReply) -> dict[str, Row]:
     [
         (ANSWERS, ANSWERS, "uplinks of h1, h2: 192.0.2.254 OVN is healthy: no problems"),
         (SILENT_TO_ROUTER, ANSWERS, "1 problem. PROBLEM  h1: the active .* VLAN 7 .*drain_chassis -e ovn_host=h1$"),
-        (ANSWERS, SILENT, "1 problem. PROBLEM  h2: the standby .* eth1.$"),
-        (SILENT_TO_ROUTER, SILENT, "1 problem. PROBLEM  edge: 192.0.2.254, .* does not answer h1, h2 .* ports.$"),
+        (ANSWERS, SILENT, "1 problem. PROBLEM  h2: the standby .* eth1. .next_hop_silent.$"),
+        (
+            SILENT_TO_ROUTER,
+            SILENT,
+            "1 problem. PROBLEM  edge: 192.0.2.254, .* does not answer h1, h2 .* ports. .next_hop_down.$",
+        ),
         (HopReply(["02:00:00:00:00:fd"]), ANSWERS, "1 problem.* stale .* on c1: ovn-sbctl .* MAC_Binding row$"),
         (ANSWERS._replace(asked_as_router=True), SILENT, "no problems, 1 unknown.* from h2: it answers only"),
         (SILENT, SILENT, "no problems, 1 unknown"),
@@ -1032,7 +1055,7 @@ def test_many_findings_leave_the_first_remedy_in_the_last_screen() -> None:
     assert len(summary) <= 19
     assert summary[-14:-11] == [
         "OVN is not healthy: 40 problems.",
-        "PROBLEM  h1: Fault 0.",
+        "PROBLEM  h1: Fault 0. [port_blocked]",
         "Run      on h1: mend 'a b'",
     ]
     assert summary[-1].startswith("more     32 more")
@@ -1229,3 +1252,18 @@ def test_gateway_without_southbound_prevents_a_drain(host: str) -> None:
     hosts = with_next_hop(ANSWERS, ANSWERS)
     put(hosts, f"{host}.controller.chassis.connection", "not connected")
     assert f"{host} has no connection" in takeover_answer(["h1"], before_drain(hosts), GROUPS, "h1")["failure"]
+
+
+def test_accepted_warnings_are_counted_and_problems_remain() -> None:
+    hosts = site()
+    conflicts = [{"code": "duplicate_address", "object": name, "message": "twice"} for name in ("web", "db")]
+    hosts["c2"]["addresses"] = {"conflicts": 2, "summary": conflicts}
+    found = report(hosts, accepted=[{"code": "duplicate_address", "object": "web"}])
+    assert found["diagnostics"] == [{**conflicts[1], "remedy": "", "severity": "warning"}]
+    assert [warning["where"] for warning in found["warnings"]] == [["db"]]
+    assert "1 accepted warning: duplicate_address" in found["summary"]
+
+    silent = report(with_next_hop(ANSWERS, SILENT), accepted=["next_hop_silent"])
+    assert [(record["code"], record["severity"]) for record in silent["diagnostics"]] == [
+        ("next_hop_silent", "problem")
+    ]

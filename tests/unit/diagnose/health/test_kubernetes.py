@@ -53,6 +53,6 @@ def test_problems() -> None:
     assert lines(c1="-active: 3 pods, 0 refused objects", c2="failing: no answer", h1="waiting: no port") == [
         "unknown no active ovn-kubernetes was found on c1, c2; without one, new pods wait",
         "PROBLEM c1: ovn-kubernetes is not running",
-        "PROBLEM c2: ovn-kubernetes is failing: no answer",
-        "PROBLEM h1: ovn-kubernetes-node is waiting: no port",
+        "PROBLEM c2: ovn-kubernetes is failing: no answer [daemon_disconnected]",
+        "PROBLEM h1: ovn-kubernetes-node is waiting: no port [daemon_disconnected]",
     ]

@@ -193,9 +193,10 @@ def test_unsafe_defaults_are_noticed() -> None:
     assert translated(*GOOD).notices == []
     unchecked, published = translated(*GOOD, places=UsableSite(["n1"], ["edge"])).notices
     assert (
-        unchecked == "can take over any address of the site, since ranges.external_ips is not set: Service default/old"
+        unchecked.text
+        == "can take over any address of the site, since ranges.external_ips is not set: Service default/old."
     )
-    assert "set cluster_ips_on_routers to false" in published
+    assert "set cluster_ips_on_routers to false" in published.text
 
 
 @pytest.mark.parametrize(

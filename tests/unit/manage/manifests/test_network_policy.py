@@ -141,7 +141,7 @@ def test_manifests_of_a_repository() -> None:
     assert [*found] == ["port_groups"]
     assert {row["name"]: row["ports"] for row in found["port_groups"]}["np.INGRESS"] == ["web-1"]
     assert any("ip4.src == $" in acl["match"] for row in found["port_groups"] for acl in row.get("acls", []))
-    assert notices == [
+    assert [notice.text.removesuffix(".") for notice in notices] == [
         "not applied, since the filter does not support them: "
         "1 Deployment of apps/v1, 1 Kustomization, 1 NetworkPolicy of projectcalico.org/v3, 1 document without kind",
         "select no workload: Service default/kubernetes, Service default/mail, NetworkPolicy shop/lost",
@@ -152,7 +152,8 @@ def test_manifests_of_a_repository() -> None:
 def test_an_empty_file_is_noticed() -> None:
     for text in ("", "---", "# nothing", "kind: List\nitems: []"):
         found = translate(yaml.safe_load_all(text), [], {}, "np", UsableSite(), {})
-        assert found == ({"port_groups": []}, ["nothing is applied: the manifests contain no objects"], [])
+        assert (found.document, found.refused) == ({"port_groups": []}, [])
+        assert [notice.text for notice in found.notices] == ["nothing is applied: the manifests contain no objects."]
 
 
 def test_types_of_a_policy() -> None:

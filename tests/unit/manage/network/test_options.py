@@ -207,4 +207,4 @@ def test_addresses_of_a_workload(keys: dict[str, Any], named: set[str]) -> None:
 )
 def test_warnings_about_rules(options: dict[str, Any], words: str | None) -> None:
     warnings = [*rule_warnings(*resolved(options))]
-    assert [words in warning for warning in warnings] == ([True] if words else []), warnings
+    assert [words in warning.text for warning in warnings] == ([True] if words else []), warnings

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.schema import Schema
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.advice import SHOWN, advice, summary
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.advice import advice
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.desired import desired
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest
 from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
@@ -25,7 +25,7 @@ NAT = {"router": "edge", "external_ip": "192.0.2.11", "logical_ip": "10.1.0.11",
 
 
 def _advice(table: str, args: dict[str, Any], schema: Schema = NEW) -> str:
-    return "; ".join(advice(desired(ENTITIES[table], args), schema))
+    return "; ".join(warning.text for warning in advice(desired(ENTITIES[table], args), schema))
 
 
 @pytest.mark.parametrize(
@@ -305,17 +305,3 @@ def test_complete_rows_have_no_warnings() -> None:
         == ""
     )
     assert _advice("Logical_Switch_Port", {**PORT, "type": "router"}) == "", "another task may have set the options"
-
-
-def test_summary() -> None:
-    """Equal warnings are one, and a task has at most 20."""
-    rows = [
-        desired(ENTITIES["Logical_Switch_Port"], {**PORT, "name": f"web-{n}", "options": {"qos_max_rat": 1}})
-        for n in range(5)
-    ]
-    (only,) = summary([(row.identity["name"], row, None) for row in rows], NEW)
-    assert only.startswith("web-0 and 4 more: options: qos_max_rat is unknown")
-    row = desired(ENTITIES["Logical_Switch_Port"], {**PORT, "options": {f"unknown-{n}": 1 for n in range(30)}})
-    many = summary([("web-1", row, None)], NEW)
-    assert len(many) == SHOWN
-    assert many[-1] == "and 11 more warnings about values that OVN ignores"

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.repeated_keys import (
+from ansible_collections.northbound.ovn.plugins.module_utils._base.repeated_keys import (
     RepeatedKey,
     json_load,
 )

@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.document_pa
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import difference_lines
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.report import (
-    abandoned_lines,
+    abandoned_owners,
     not_written,
     skipped_lines,
 )
@@ -114,8 +114,8 @@ def test_repository(
     run = {"existing": directories, "owners": directories, "is_partial": False}
     assert (chosen or repository_name(directories, repositories)) == name
     planned = {"repository": name, "repositories": repositories}
-    assert [line.split(":")[0] for line in abandoned_lines(run, planned)] == abandoned
-    assert abandoned_lines({**run, "is_partial": True}, planned) == []
+    assert [warning.object for warning in abandoned_owners(run, planned)] == abandoned
+    assert abandoned_owners({**run, "is_partial": True}, planned) == []
 
 
 def test_drift_trusts_some_rules() -> None:
@@ -203,7 +203,7 @@ def test_skipped_directories_are_named() -> None:
     ],
 )
 def test_near_miss_of_a_guard(name: str, meant: str) -> None:
-    assert near_misses("apply", {name: "x"})[name].endswith(f"did you mean {meant}?")
+    assert near_misses("apply", {name: "x"})[name].remedy == f"did you mean {meant}?"
 
 
 def test_variables_that_are_no_slips() -> None:

@@ -254,7 +254,7 @@ def test_release_of_a_schema() -> None:
 def test_contradictions(text: str) -> None:
     node = check(text)
     assert node is not None
-    assert [doubt for doubt in warnings(node) if "contradict" in doubt]
+    assert [doubt for doubt in warnings(node) if doubt.code == "match_contradiction"]
 
 
 @pytest.mark.parametrize(
@@ -281,7 +281,7 @@ def test_warnings_by_direction() -> None:
     node = check("ip4 && (outport == @web || ip4.dst == $web)")
     assert node is not None
     (doubt,) = warnings(node, "from-lport")
-    assert "use inport" in doubt
+    assert "use inport" in doubt.text
     assert not list(warnings(node, "to-lport"))
     assert {tuple(name) for name in mentioned(node)} == {("$", "web"), ("@", "web")}
 
@@ -298,7 +298,7 @@ def test_expressions_that_crash_ovn(text: str, words: str) -> None:
     expression = check(text)
     assert expression is not None
     (doubt,) = warnings(expression)
-    assert words in doubt
+    assert words in doubt.text
 
 
 def test_large_expressions_are_checked_in_time() -> None:

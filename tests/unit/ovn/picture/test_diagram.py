@@ -78,7 +78,10 @@ def test_unknown_key_beside_switches(monkeypatch: pytest.MonkeyPatch) -> None:
     assert diagram({}) == "flowchart TB\n"
     assert not warnings
     assert diagram({**_switch(), "logical_router": []}) == diagram(_switch())
-    assert warnings == ["northbound.ovn.diagram: these keys are not tables: logical_router. The diagram omits them."]
+    assert warnings == [
+        "northbound.ovn.diagram: these keys are not tables: logical_router. "
+        "The diagram omits them. [input_not_supported]"
+    ]
 
 
 def test_load_balancers_of_a_partial_document() -> None:

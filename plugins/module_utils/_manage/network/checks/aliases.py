@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from typing import Optional
 
 from ...._base.address_ranges import AddressRanges
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._ovn.network.rule_marks import any_rule_of, record_of
 from ...._ovn.network.rule_records import RuleRecord
@@ -23,7 +24,7 @@ from ..generate.rule_addresses import RuleAddresses
 from .narrowed_deny_rules import covers_traffic
 
 
-def alias_warnings(network: DesiredNetwork, allocation: Allocation, stored: StoredNetwork) -> Iterator[str]:
+def alias_warnings(network: DesiredNetwork, allocation: Allocation, stored: StoredNetwork) -> Iterator[Diagnostic]:
     """Warn once, when the rule or the alias is new, since many rules are only meant for the inside address."""
     addresses = RuleAddresses(network, allocation)
     for rule in network.all_rules():
@@ -36,9 +37,11 @@ def alias_warnings(network: DesiredNetwork, allocation: Allocation, stored: Stor
         missed = [f"{address} of {name}" for address, name in aliases.items() if closed.has(address)]
         if missed:
             key = "except" if rule.is_refusal else rule.remote_key
-            yield (
-                f"{rule.key}.{key}: does not cover the floating IP or shared address {few(missed)}; "
-                f"if connections use such an address, add it to the rule's `{key}` list"
+            yield Diagnostic(
+                "rule_misses_alias",
+                f"{rule.key}.{key}",
+                f"does not cover the floating IP or shared address {few(missed)}",
+                f"if connections use such an address, add it to the rule's `{key}` list",
             )
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...._base.addresses import text_of
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._ovn.network.rule_marks import record_of
 from ...._ovn.network.rule_records import EndKind, RuleEnd
@@ -15,7 +16,7 @@ from ...security_groups.security_groups import traffic_of
 from ..definition.model import DesiredNetwork, Workload
 
 
-def filtered_server_warnings(network: DesiredNetwork) -> Iterator[str]:
+def filtered_server_warnings(network: DesiredNetwork) -> Iterator[Diagnostic]:
     """Warn about a DHCP server that is a workload itself, and lacks rules. An audit does not log its broadcasts."""
     for workload in network.workloads.values():
         if not workload.subnet.dhcp_servers or not workload.groups:
@@ -26,10 +27,12 @@ def filtered_server_warnings(network: DesiredNetwork) -> Iterator[str]:
         receives_requests = _allows_any_peer(network, workload, incoming=True, udp_port=67)
         sends_replies = _allows_any_peer(network, workload, incoming=False, udp_port=68)
         if not (receives_requests and sends_replies):
-            yield (
-                f"{workload.key}: is the DHCP server of {workload.subnet.key}, but its security groups may block "
-                "leases; allow {direction: ingress, protocol: udp, ports: [67]} and "
-                "{direction: egress, protocol: udp, ports: [68]}, without from or to"
+            yield Diagnostic(
+                "dhcp_server_filtered",
+                workload.key,
+                f"is the DHCP server of {workload.subnet.key}, but its security groups may block leases",
+                "allow {direction: ingress, protocol: udp, ports: [67]} and {direction: egress, protocol: "
+                "udp, ports: [68]}, without from or to",
             )
 
 
@@ -46,7 +49,7 @@ def _allows_any_peer(network: DesiredNetwork, workload: Workload, incoming: bool
     return False
 
 
-def unknown_address_warnings(network: DesiredNetwork) -> Iterator[str]:
+def unknown_address_warnings(network: DesiredNetwork) -> Iterator[Diagnostic]:
     """Warn about rules that name a guest which may choose addresses itself."""
     choosers = list(filter(_may_choose_addresses, network.workloads.values()))
     if not choosers:
@@ -55,9 +58,11 @@ def unknown_address_warnings(network: DesiredNetwork) -> Iterator[str]:
         record = record_of(rule.group, rule.written)
         named = [workload.name for workload in choosers if _ends_for(workload) & (record.ends | record.excepted)]
         if named:
-            yield (
-                f"{rule.key}: may not recognize {few(named)}, whose port_security allows addresses that OVN does not "
-                "know; give the guest fixed addresses, or name its subnet in the rule"
+            yield Diagnostic(
+                "rule_misses_unknown_addresses",
+                rule.key,
+                f"may not recognize {few(named)}, whose port_security allows addresses that OVN does not know",
+                "give the guest fixed addresses, or name its subnet in the rule",
             )
 
 

@@ -12,6 +12,7 @@ import json
 from collections.abc import Iterator, Mapping
 from itertools import product
 
+from ...._base.diagnostic import Diagnostic
 from ...security_groups.security_groups import traffic_of
 from ..allocation.allocate import Allocation
 from ..allocation.peer_sides import PeerLink
@@ -23,7 +24,9 @@ from ..generate.listeners import EgressRule, Listener, Senders, own_listeners, p
 from ..generate.rule_addresses import RuleAddresses
 
 
-def listener_warnings(network: DesiredNetwork, allocation: Allocation, links: Mapping[str, PeerLink]) -> list[str]:
+def listener_warnings(
+    network: DesiredNetwork, allocation: Allocation, links: Mapping[str, PeerLink]
+) -> list[Diagnostic]:
     """Return the warnings about the network's own listeners, and those of its peers."""
     listeners = [listener for listener in own_listeners(network, allocation) if listener.backends]
     for name, link in links.items():
@@ -32,7 +35,7 @@ def listener_warnings(network: DesiredNetwork, allocation: Allocation, links: Ma
     if not listeners:
         return []
 
-    warnings: list[str] = []
+    warnings: list[Diagnostic] = []
     for senders, listener in product(senders_of(network, RuleAddresses(network, allocation)), listeners):
         if senders.subnet.name in listener.clients:
             warnings += _stays_closed(network, senders, listener)
@@ -45,7 +48,7 @@ def listener_warnings(network: DesiredNetwork, allocation: Allocation, links: Ma
     return list(dict.fromkeys(warnings))
 
 
-def _stays_closed(network: DesiredNetwork, senders: Senders, listener: Listener) -> Iterator[str]:
+def _stays_closed(network: DesiredNetwork, senders: Senders, listener: Listener) -> Iterator[Diagnostic]:
     """Warn about allow rules that name a listener, but do not open it."""
     denied: set[int] = set()
     for egress in senders.rules:
@@ -61,20 +64,28 @@ def _stays_closed(network: DesiredNetwork, senders: Senders, listener: Listener)
         if senders.subnet.segment:
             ports = egress.ports_by_backends(listener) - settled
             if ports and egress.rule.remote and not listener.backends - egress.named:
-                yield (
-                    f"{place}: does not allow {listener.key} from the physical subnet {senders.subnet.name}, where "
-                    f"rules see its address; add {_rule(listener, ports, json.dumps(listener.address))}, {otherwise}"
+                yield Diagnostic(
+                    "load_balancer_not_allowed",
+                    place,
+                    f"does not allow {listener.key} from the physical subnet {senders.subnet.name}, where rules "
+                    "see its address",
+                    f"add {_rule(listener, ports, json.dumps(listener.address))}, {otherwise}",
                 )
         elif not egress.traffic.tracked and egress.ports_by_address(listener) - denied:
-            yield (
-                f"{place}: stateless connections cannot use {listener.key}, because OVN only translates tracked ones; "
-                f"remove stateful: false from the rules for these packets in both directions, {otherwise}"
+            yield Diagnostic(
+                "load_balancer_not_allowed",
+                place,
+                f"stateless connections cannot use {listener.key}, because OVN only translates tracked ones",
+                f"remove stateful: false from the rules for these packets in both directions, {otherwise}",
             )
         elif ports := _apparently_allowed(egress, listener) - settled:
             working = _rule(listener, {listener.ports[port] for port in ports}, _backends(network, listener))
-            yield (
-                f"{place}: does not allow {listener.key} at {listener.address}, because allow rules see its backends "
-                f"and their port; add {working}, {otherwise}"
+            yield Diagnostic(
+                "load_balancer_not_allowed",
+                place,
+                f"does not allow {listener.key} at {listener.address}, because allow rules see its backends and "
+                "their port",
+                f"add {working}, {otherwise}",
             )
 
 
@@ -97,20 +108,22 @@ def _open_ports(senders: Senders, listener: Listener) -> set[int]:
     return {port for port, backends in missing.items() if not backends}
 
 
-def _stays_denied(network: DesiredNetwork, senders: Senders, listener: Listener) -> Iterator[str]:
+def _stays_denied(network: DesiredNetwork, senders: Senders, listener: Listener) -> Iterator[Diagnostic]:
     """Warn about deny rules that except the address of a listener, but not its backends."""
     for egress in senders.rules:
         rule = egress.rule
         if not rule.is_refusal or rule.excepted is None or not rule.excepted.lists(listener.address):
             continue
         if egress.ports_by_backends(listener):
-            yield (
-                f"{rule.key}.except: has the address {listener.address} of {listener.key}, but the rule still denies "
-                f"its backends; add {_backends(network, listener)} to except"
+            yield Diagnostic(
+                "exception_without_effect",
+                f"{rule.key}.except",
+                f"has the address {listener.address} of {listener.key}, but the rule still denies its backends",
+                f"add {_backends(network, listener)} to except",
             )
 
 
-def _stays_open(senders: Senders, listener: Listener) -> Iterator[str]:
+def _stays_open(senders: Senders, listener: Listener) -> Iterator[Diagnostic]:
     """Warn about exceptions for a peer's load balancer, whose ports and backends can change at any time."""
     if listener.workloads:
         return
@@ -120,23 +133,27 @@ def _stays_open(senders: Senders, listener: Listener) -> Iterator[str]:
             if other.rule.is_refusal:
                 ports -= other.ports_of(listener)
         if ports:
-            yield (
-                f"{egress.rule.key}.except: does not close {listener.key}; "
-                f"add {{direction: egress, action: drop, to: {json.dumps(listener.address)}}}"
+            yield Diagnostic(
+                "exception_without_effect",
+                f"{egress.rule.key}.except",
+                f"does not close {listener.key}",
+                f"add {{direction: egress, action: drop, to: {json.dumps(listener.address)}}}",
             )
 
 
-def _is_never_the_source(rule: Rule, balancer: Balancer, allocation: Allocation) -> Iterator[str]:
+def _is_never_the_source(rule: Rule, balancer: Balancer, allocation: Allocation) -> Iterator[Diagnostic]:
     if not rule.is_ingress or rule.remote is None or balancer.link is None:
         return
     for address in filter(rule.remote.lists, allocation.of_balancer(balancer)):
-        yield (
-            f"{rule.key}.from: {address} matches no client of {balancer.key}, because a load balancer keeps the "
-            "client's address; name the clients instead"
+        yield Diagnostic(
+            "rule_names_load_balancer_as_source",
+            f"{rule.key}.from",
+            f"{address} matches no client of {balancer.key}, because a load balancer keeps the client's address",
+            "name the clients instead",
         )
 
 
-def _closed_backends(network: DesiredNetwork, balancer: Balancer) -> Iterator[str]:
+def _closed_backends(network: DesiredNetwork, balancer: Balancer) -> Iterator[Diagnostic]:
     """Warn if the rules of a backend name a listener's port, but the outer one or in another protocol."""
     ports = sorted(set(balancer.ports.values()))
     resembling = list(product(PROTOCOLS, {*balancer.ports, *ports}))
@@ -147,7 +164,11 @@ def _closed_backends(network: DesiredNetwork, balancer: Balancer) -> Iterator[st
             continue
         for key, traffic in allowed.items():
             if any(traffic.covers(*service) for service in resembling):
-                yield f"{key}: does not allow {balancer.key}, which connects to {balancer.protocol} {ports_text(ports)}"
+                yield Diagnostic(
+                    "load_balancer_not_allowed",
+                    key,
+                    f"does not allow {balancer.key}, which connects to {balancer.protocol} {ports_text(ports)}",
+                )
 
 
 def _backends(network: DesiredNetwork, listener: Listener) -> str:

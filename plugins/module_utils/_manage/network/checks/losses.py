@@ -12,6 +12,7 @@ from itertools import chain, product
 
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import subnet_of, text_of, version_of_text
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._ovn.match.acl_terms import STOPS
 from ...._ovn.network.generated import router_filter_of
@@ -24,6 +25,7 @@ from ...._ovn.network.rule_text import rule_text
 from ...._ovn.network.stored import listeners_of
 from ...._ovn.values import listed
 from ...security_groups.text import Row
+from ..allocation.renames import group_successors
 from ..allocation.subnet_identity import earlier_names
 from ..definition.model import Balancer, Subnet, Workload, segment_of
 from ..generate.compile import CompiledNetwork
@@ -232,25 +234,19 @@ class NetworkComparison:
             new = self.network.peers[name]
             addresses = AddressRanges.of_texts(old.cidr)
             added = [f"its addresses {cidr.text}" for cidr in new.cidrs if not addresses.has(cidr.text)]
-            added += [f"subnet {subnet.name}" for subnet in new.subnets if subnet.name not in old.subnets]
+            for subnet in new.subnets:
+                if self._earlier_names.get(subnet.name) not in old.subnets:
+                    added.append(f"subnet {subnet.name}")
             if added:
                 yield f"{name} (now also {', '.join(added)})"
 
     @cached_property
     def _successors(self) -> dict[str, str]:
-        """The new name of each security group that remains. A new group with the same workloads is a renamed one."""
-        by_members = {}
-        for group in sorted(self.network.rules.keys() - self.stored.groups.keys()):
-            by_members[frozenset(workload.port for workload in self.network.members(group))] = group
-        successors = {}
-        for group in self.stored.groups:
-            if group in self.network.rules:
-                successors[group] = group
-                continue
-            members = frozenset(old.port for old in self.stored.workloads.values() if group in old.groups)
-            if members in by_members:
-                successors[group] = by_members[members]
-        return successors
+        """The new name of each security group that remains."""
+        ports = {}
+        for group in self.network.rules:
+            ports[group] = frozenset(workload.port for workload in self.network.members(group))
+        return group_successors(self.stored, ports)
 
     def _emptied_groups(self) -> Iterator[str]:
         for group, old in self.stored.groups.items():
@@ -392,7 +388,9 @@ def _single_spaced(match: str) -> str:
     return " ".join(match.split())
 
 
-def loss_warning(network: str, losses: Mapping[Loss, list[str]]) -> str:
-    """Return the sentence about what a network loses; empty if there is nothing."""
+def loss_warnings(network: str, losses: Mapping[Loss, list[str]]) -> list[Diagnostic]:
+    """Return one warning about all that a network loses, if there is anything."""
+    if not losses:
+        return []
     clauses = [f"{loss.value}: {few(names)}" for loss, names in losses.items()]
-    return f"network {network}: the task {'; it '.join(clauses)}." if clauses else ""
+    return [Diagnostic("network_loss", f"network {network}", f"the task {'; it '.join(clauses)}.")]

@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from ...._base.address_ranges import PRIVATE, AddressRanges
 from ...._base.addresses import version_of_text
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._ovn.network.rule_marks import record_of
 from ...._ovn.network.rule_records import EndKind, RuleRecord
@@ -63,31 +64,34 @@ class PeerReach:
                 other = _other_end(link.other_side)
                 self._pairs += [(peer.key, own, other), (peer.key, other, own)]
 
-    def mistakes(self) -> Iterator[str]:
+    def mistakes(self) -> Iterator[Diagnostic]:
         """Warn about a `cidr` that is too wide."""
         for key, client, server in self._pairs:
-            yield from (f"{key}: {warning}" for warning in _too_wide(client, server))
+            yield from (warning.within(key) for warning in _too_wide(client, server))
 
-    def restrictions(self) -> Iterator[str]:
+    def restrictions(self) -> Iterator[Diagnostic]:
         """Warn about restrictions that may be intended, but that only hold for the peer."""
         for key, client, server in self._pairs:
-            yield from (f"{key}: {warning}" for warning in _restrictions(client, server))
+            yield from (warning.within(key) for warning in _restrictions(client, server))
 
 
-def _too_wide(client: _End, server: _End) -> Iterator[str]:
+def _too_wide(client: _End, server: _End) -> Iterator[Diagnostic]:
     if not client.public:
         return
     uncarried = [cidr for cidr, subnet in server.routed.items() if subnet not in server.carried]
     lost = client.into_link & AddressRanges.of_texts([*uncarried, *server.physical, *server.public])
     if lost:
-        yield (
-            f"{client.name} is cut off from {few(lost.texts())} of {server.name}, which it would reach through the "
-            f"uplink without the link; in {client.name}, narrow peers.{server.name}.cidr to the subnets that the link "
-            f"carries ({few(sorted(server.carried))})"
+        yield Diagnostic(
+            "peer_cidr_too_wide",
+            "",
+            f"{client.name} is cut off from {few(lost.texts())} of {server.name}, which it would reach through "
+            "the uplink without the link",
+            f"in {client.name}, narrow peers.{server.name}.cidr to the subnets that the link carries "
+            f"({few(sorted(server.carried))})",
         )
 
 
-def _restrictions(client: _End, server: _End) -> Iterator[str]:
+def _restrictions(client: _End, server: _End) -> Iterator[Diagnostic]:
     carried = [cidr for cidr, subnet in server.routed.items() if subnet in server.carried]
     targets = client.into_link & AddressRanges.of_texts(carried)
     senders = {cidr: subnet for cidr, subnet in client.senders.items() if targets.of_version(version_of_text(cidr))}
@@ -96,34 +100,44 @@ def _restrictions(client: _End, server: _End) -> Iterator[str]:
     routed = f"the routed addresses {few(targets.texts())} of {server.name}"
 
     if unlisted := set(senders.values()).difference(client.carried):
-        yield (
-            f"the subnets {few(sorted(unlisted))} of {client.name} do not reach {routed}, unlike the internet; "
-            f"if they should, add them to peers.{server.name}.subnets in {client.name}"
+        yield Diagnostic(
+            "peer_reaches_less_than_internet",
+            "",
+            f"the subnets {few(sorted(unlisted))} of {client.name} do not reach {routed}, unlike the internet",
+            f"if they should, add them to peers.{server.name}.subnets in {client.name}",
         )
     if unaccepted := AddressRanges.of_texts(senders) - server.into_link:
-        yield (
-            f"{few(unaccepted.texts())} of {client.name} does not reach {routed}, unlike the internet; "
-            f"if it should, add it to peers.{client.name}.cidr in {server.name}"
+        yield Diagnostic(
+            "peer_reaches_less_than_internet",
+            "",
+            f"{few(unaccepted.texts())} of {client.name} does not reach {routed}, unlike the internet",
+            f"if it should, add it to peers.{client.name}.cidr in {server.name}",
         )
     balancers = {name for address, name in server.balancers.items() if targets.has(address)}
     if unused := balancers.difference(client.wanted):
-        yield (
+        yield Diagnostic(
+            "peer_reaches_less_than_internet",
+            "",
             f"{client.name} does not reach the load balancers {few(sorted(unused))} of {server.name}, unlike the "
-            f"internet; if it should, add them to peers.{server.name}.load_balancers in {client.name}"
+            "internet",
+            f"if it should, add them to peers.{server.name}.load_balancers in {client.name}",
         )
     yield from _rules_for_the_internet(server, True, AddressRanges.of_texts(senders), client.name)
     yield from _rules_for_the_internet(client, False, targets - PRIVATE, server.name)
 
 
-def _rules_for_the_internet(end: _End, is_ingress: bool, on_link: AddressRanges, peer: str) -> Iterator[str]:
+def _rules_for_the_internet(end: _End, is_ingress: bool, on_link: AddressRanges, peer: str) -> Iterator[Diagnostic]:
     for rule in end.rules:
         if rule.is_refusal or rule.is_ingress != is_ingress or not rule.names_internet:
             continue
         listed = [entry.name for entry in rule.ends | rule.excepted if entry.kind is EndKind.ADDRESS]
         if missing := on_link - AddressRanges.of_texts(listed):
-            yield (
-                f"connections to routed subnets take the link, where the {rule_title(rule, {}, end.name)} does not "
-                f"cover {peer}; if it should, add {', '.join(missing.texts())} to that rule"
+            yield Diagnostic(
+                "peer_reaches_less_than_internet",
+                "",
+                f"connections to routed subnets take the link, where the {rule_title(rule, {}, end.name)} does "
+                f"not cover {peer}",
+                f"if it should, add {', '.join(missing.texts())} to that rule",
             )
 
 

@@ -11,6 +11,7 @@ from itertools import product
 
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import text_of
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._ovn.network.records import UnmatchedRecord
 from ...security_groups.security_groups import traffic_of
@@ -21,7 +22,7 @@ from ..generate.listeners import EgressRule, senders_of
 from ..generate.rule_addresses import RuleAddresses
 
 
-def rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[str]:
+def rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[Diagnostic]:
     """Warn about refusals that close too much or too little, and about `unmatched` without an effect."""
     refusals = refusals_of(network, allocation)
     for refusal in refusals:
@@ -34,10 +35,15 @@ def rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[s
 
     is_filtered = any(workload.groups for workload in network.workloads.values())
     if network.workloads and not is_filtered and network.unmatched != UnmatchedRecord():
-        yield "unmatched: has no effect, since no workload has a security group; set groups of the subnets"
+        yield Diagnostic(
+            "unmatched_without_groups",
+            "unmatched",
+            "has no effect, since no workload has a security group",
+            "set groups of the subnets",
+        )
 
 
-def _refused_dns_servers(network: DesiredNetwork, refusal: RefusingRule) -> Iterator[str]:
+def _refused_dns_servers(network: DesiredNetwork, refusal: RefusingRule) -> Iterator[Diagnostic]:
     """Warn if a rule for all ports takes the DNS servers from workloads that may still reach other addresses."""
     rule = refusal.rule
     if rule.remote is None or rule.remote.internet or "ports" in rule.options:
@@ -46,13 +52,15 @@ def _refused_dns_servers(network: DesiredNetwork, refusal: RefusingRule) -> Iter
     for subnet in network.subnets.values():
         gateways += map(text_of, subnet.gateways.values())
     if servers := (refusal.refused_dns_servers() - AddressRanges.of_texts(gateways)).texts():
-        yield (
-            f"{rule.key}: also refuses the DNS server {few(servers)}, so only the names of the network resolve; "
-            "add the server to except, or set dns of the subnet to another one or to []"
+        yield Diagnostic(
+            "dns_server_blocked",
+            rule.key,
+            f"also refuses the DNS server {few(servers)}, so only the names of the network resolve",
+            "add the server to except, or set dns of the subnet to another one or to []",
         )
 
 
-def _unreachable_dns_servers(network: DesiredNetwork, allocation: Allocation) -> Iterator[str]:
+def _unreachable_dns_servers(network: DesiredNetwork, allocation: Allocation) -> Iterator[Diagnostic]:
     """Warn if workloads may connect to any host on the internet, but not to their DNS server."""
     if network.uplink is None:
         return
@@ -67,9 +75,11 @@ def _unreachable_dns_servers(network: DesiredNetwork, allocation: Allocation) ->
             subnet = network.subnets[name]
             servers = [text_of(server) for server in subnet.dns if server not in subnet.gateways.values()]
             if servers and not any(egress.named.has(server) for egress, server in product(querying, servers)):
-                yield (
-                    f"{browsing[0].key}: guests cannot resolve internet names, because no rule allows their DNS "
-                    f"server; add {{direction: egress, protocol: udp, ports: [53], to: {json.dumps(servers)}}}"
+                yield Diagnostic(
+                    "dns_server_blocked",
+                    browsing[0].key,
+                    "guests cannot resolve internet names, because no rule allows their DNS server",
+                    f"add {{direction: egress, protocol: udp, ports: [53], to: {json.dumps(servers)}}}",
                 )
 
 
@@ -78,7 +88,7 @@ def _allows_any_website(egress: EgressRule) -> bool:
     return (remote is None or remote.internet) and egress.traffic.covers("tcp", 443)
 
 
-def _forgotten_version(network: DesiredNetwork, refusal: RefusingRule) -> Iterator[str]:
+def _forgotten_version(network: DesiredNetwork, refusal: RefusingRule) -> Iterator[Diagnostic]:
     """Warn if a rule names a whole subnet in one IP version, and its workloads can use the other one instead."""
     rule = refusal.rule
     if len(traffic_of(rule.options, rule.group).versions) == 1:
@@ -92,14 +102,19 @@ def _forgotten_version(network: DesiredNetwork, refusal: RefusingRule) -> Iterat
         for subnet in network.subnets.values():
             is_named = bool(refusal.named & AddressRanges.of_cidrs(subnet.cidrs.values()))
             if is_named and missing in subnet.cidrs:
-                yield (
-                    f"{rule.key}: names no IPv{missing} address, so it does not hold for {subnet.cidrs[missing].text} "
-                    f"of {subnet.key}; add such addresses, or set family if you mean only one IP version"
+                yield Diagnostic(
+                    "rule_misses_ip_version",
+                    rule.key,
+                    f"names no IPv{missing} address, so it does not hold for {subnet.cidrs[missing].text} of "
+                    f"{subnet.key}",
+                    "add such addresses, or set family if you mean only one IP version",
                 )
                 return
 
 
-def _excepted_floating_ips(network: DesiredNetwork, allocation: Allocation, refusal: RefusingRule) -> Iterator[str]:
+def _excepted_floating_ips(
+    network: DesiredNetwork, allocation: Allocation, refusal: RefusingRule
+) -> Iterator[Diagnostic]:
     """Warn if a deny rule excepts a floating IP, but not the workload behind it."""
     rule = refusal.rule
     if rule.excepted is None:
@@ -108,13 +123,15 @@ def _excepted_floating_ips(network: DesiredNetwork, allocation: Allocation, refu
     for name in network.workloads:
         for address in filter(rule.excepted.lists, allocation.addresses.get(("floating_ips", name), ())):
             if still_denied.has(address):
-                yield (
-                    f"{rule.key}.except: has the floating IP {address}, but the rule still denies its workload; "
-                    f"add {{workload: {name}}} to except"
+                yield Diagnostic(
+                    "exception_without_effect",
+                    f"{rule.key}.except",
+                    f"has the floating IP {address}, but the rule still denies its workload",
+                    f"add {{workload: {name}}} to except",
                 )
 
 
-def _only_refusals(network: DesiredNetwork) -> Iterator[str]:
+def _only_refusals(network: DesiredNetwork) -> Iterator[Diagnostic]:
     """Warn about workloads whose groups refuse some packets and allow none, as if the rest were allowed."""
     refusing = {rule.group for rule in network.all_rules() if rule.is_refusal}
     allowing = {rule.group for rule in network.all_rules() if not rule.is_refusal}
@@ -123,7 +140,9 @@ def _only_refusals(network: DesiredNetwork) -> Iterator[str]:
         if not refusing.isdisjoint(workload.groups) and allowing.isdisjoint(workload.groups):
             closed.append(name)
     if closed:
-        yield (
-            f"security_groups: the groups of {few(closed)} only drop or reject, and no rule allows anything; "
-            "to allow the rest, add the rules {direction: ingress} and {direction: egress}"
+        yield Diagnostic(
+            "groups_allow_nothing",
+            "security_groups",
+            f"the groups of {few(closed)} only drop or reject, and no rule allows anything",
+            "to allow the rest, add the rules {direction: ingress} and {direction: egress}",
         )

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import Optional
 
 from ...._base.addresses import SubnetRange, subnet_of
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._base.ovsdb.client import Client, Select
 from ...._ovn.network.read import read_stored_network
@@ -20,22 +21,24 @@ from ..allocation.foreign_rows import ForeignRows, PhysicalSwitch
 from ..definition.model import DesiredNetwork, segment_of
 
 
-def shared_segments(network: DesiredNetwork, stored: StoredNetwork, others: ForeignRows) -> Iterator[str]:
+def shared_segments(network: DesiredNetwork, stored: StoredNetwork, others: ForeignRows) -> Iterator[Diagnostic]:
     """Warn about a subnet that joins a physical network in which other networks have workloads."""
     for name, subnet in network.subnets.items():
         if subnet.segment and segment_of(stored.subnets.get(name)) != subnet.segment:
             neighbors = others.physical_subnets(subnet.segment)
             if neighbors:
-                yield (
-                    f"{subnet.key}: shares its physical network with {few(neighbors)}, and security groups do not "
-                    "stop IPv6 router advertisements between them; "
-                    "give each network its own vlan unless they trust each other"
+                yield Diagnostic(
+                    "physical_network_shared",
+                    subnet.key,
+                    f"shares its physical network with {few(neighbors)}, and security groups do not stop IPv6 "
+                    "router advertisements between them",
+                    "give each network its own vlan unless they trust each other",
                 )
 
 
 def routed_twice(
     client: Client, network: DesiredNetwork, physical: Optional[PhysicalSwitch], stored: StoredNetwork
-) -> Iterator[str]:
+) -> Iterator[Diagnostic]:
     """Warn about a subnet that becomes routed, if another network has routed addresses of it at the same switch."""
     if physical is None:
         return
@@ -47,9 +50,12 @@ def routed_twice(
             if keeps_switch and stored.routed_cidrs.get(cidr.text) == name:
                 continue
             for other, text in _routed_beside(client, network.name, physical.switch, cidr):
-                yield (
-                    f"{subnet.key}: {cidr.text} overlaps the routed subnet {text} of {other}, "
-                    "and the physical router can only reach one; use another cidr"
+                yield Diagnostic(
+                    "routed_subnets_overlap",
+                    subnet.key,
+                    f"{cidr.text} overlaps the routed subnet {text} of {other}, and the physical router can only "
+                    "reach one",
+                    "use another cidr",
                 )
 
 

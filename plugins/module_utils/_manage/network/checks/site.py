@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from ...._base.address_ranges import PRIVATE
 from ...._base.addresses import version_of_text
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._base.ovsdb.client import Client, Select
 from ...._ovn import inside_host
@@ -27,7 +28,9 @@ from ..generate.dns import reply_sizes
 _UDP_HEADERS = {4: 28, 6: 48}  # bytes, with the IP header
 
 
-def chassis_warnings(network: DesiredNetwork, site: SiteFacts, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+def chassis_warnings(
+    network: DesiredNetwork, site: SiteFacts, chassis: Sequence[ChassisNetworks]
+) -> Iterator[Diagnostic]:
     """Warn about physical networks that chassis lack, and about gateways that cannot fail over."""
     names_gateways = bool(network.uplink and network.uplink.chassis)
     if site.physical and names_gateways:
@@ -41,36 +44,47 @@ def chassis_warnings(network: DesiredNetwork, site: SiteFacts, chassis: Sequence
         yield from _no_failover(site.gateways, chassis)
 
 
-def _wrong_gateways(gateways: list[str], segment: Segment, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+def _wrong_gateways(gateways: list[str], segment: Segment, chassis: Sequence[ChassisNetworks]) -> Iterator[Diagnostic]:
     networks_of = {host.name: host.networks for host in chassis}
     for name in gateways:
         if name in networks_of and segment.network not in networks_of[name]:
             problem = f'{name} does not have the physical network "{segment.network}"'
-            yield f"uplink.chassis: {problem}; add it to its bridge mappings"
+            yield Diagnostic(
+                "gateway_lacks_physical_network", "uplink.chassis", problem, "add it to its bridge mappings"
+            )
         elif networks_of and name not in networks_of:
             problem = f'the Southbound has no chassis "{name}"'
-            yield f"uplink.chassis: {problem}; check the spelling, or start its ovn-controller"
+            yield Diagnostic(
+                "chassis_missing", "uplink.chassis", problem, "check the spelling, or start its ovn-controller"
+            )
 
 
-def _unmapped_network(key: str, segment: Segment, chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+def _unmapped_network(key: str, segment: Segment, chassis: Sequence[ChassisNetworks]) -> Iterator[Diagnostic]:
     if not any(segment.network in host.networks for host in chassis):
         remedy = "add it to ovn_controller_bridge_mappings, deploy, and run this task again"
-        yield f'{key}: no chassis has the physical network "{segment.network}", so no packet gets there; {remedy}'
+        yield Diagnostic(
+            "physical_network_unmapped",
+            key,
+            f'no chassis has the physical network "{segment.network}", so no packet gets there',
+            remedy,
+        )
 
 
-def _no_failover(gateways: list[str], chassis: Sequence[ChassisNetworks]) -> Iterator[str]:
+def _no_failover(gateways: list[str], chassis: Sequence[ChassisNetworks]) -> Iterator[Diagnostic]:
     """Warn if the two chosen gateways are the whole site. Only `health` sees where the workloads will run."""
     if stop_together(gateways, [host.name for host in chassis]):
         active, standby = gateways
-        yield (
-            f"uplink: the gateways {active} and {standby} are the only chassis, so the uplink stops if either of "
-            f"them fails; {ADD_THIRD_CHASSIS}. Or set uplink.chassis to [{active}], or to both if you accept that"
+        yield Diagnostic(
+            "gateways_fail_together",
+            "uplink",
+            f"the gateways {active} and {standby} are the only chassis, so the uplink stops if either of them fails",
+            f"{ADD_THIRD_CHASSIS}. Or set uplink.chassis to [{active}], or to both if you accept that",
         )
 
 
 def host_route_warnings(
     network: DesiredNetwork, allocation: Allocation, site: SiteFacts, chassis: Sequence[ChassisNetworks]
-) -> Iterator[str]:
+) -> Iterator[Diagnostic]:
     """Warn about public addresses that a gateway chassis with an uplink through the host does not route."""
     if not network.uplink or not site.physical:
         return
@@ -79,10 +93,12 @@ def host_route_warnings(
             continue
         entries = sorted(set(_missing_host_routes(network, network.uplink, allocation, host)) - {""})
         if entries:
-            yield (
-                f"uplink: {host.name} drops the packets from and to some of the network's addresses; add "
-                f"{few(entries)} to host.routed in its ovn_controller_bridge_mappings, "
-                "or correct the via of an existing entry, and run deploy"
+            yield Diagnostic(
+                "addresses_not_routed_by_host",
+                "uplink",
+                f"{host.name} drops the packets from and to some of the network's addresses",
+                f"add {few(entries)} to host.routed in its ovn_controller_bridge_mappings, or correct the via of "
+                "an existing entry, and run deploy",
             )
 
 
@@ -101,31 +117,38 @@ def _missing_host_routes(
                 yield inside_host.missing_route(host.cms_options, cidr.text, routers[version], is_translated=False)
 
 
-def dns_name_warnings(network: DesiredNetwork) -> Iterator[str]:
+def dns_name_warnings(network: DesiredNetwork) -> Iterator[Diagnostic]:
     """Warn about load balancers with the name of a workload."""
     if not network.balancers:
         return
     workloads = {name.lower() for name in network.workloads}
     for balancer in network.balancers:
         if not balancer.is_forward and balancer.name.lower() in workloads:
-            yield f"{balancer.key}: gets no DNS name, because a workload has this name; rename one of them"
+            yield Diagnostic(
+                "dns_name_taken",
+                balancer.key,
+                "gets no DNS name, because a workload has this name",
+                "rename one of them",
+            )
 
 
-def large_reply_warnings(network: DesiredNetwork, allocation: Allocation, site: SiteFacts) -> Iterator[str]:
+def large_reply_warnings(network: DesiredNetwork, allocation: Allocation, site: SiteFacts) -> Iterator[Diagnostic]:
     """Warn about names with so many addresses that a DNS reply does not fit into one packet."""
     if not network.subnets:
         return
     room = min(mtu_of(subnet, site) - _UDP_HEADERS[max(subnet.cidrs)] for subnet in network.subnets.values())
     sizes = {name: size for name, size in reply_sizes(network, allocation).items() if size > room}
     if sizes:
-        yield (
-            f"workloads: guests cannot resolve {few(sorted(sizes))}, because the DNS reply has up to "
-            f"{max(sizes.values()):,} bytes and the MTU leaves {room:,}; give the name to fewer workloads, "
-            "or to a load balancer"
+        yield Diagnostic(
+            "dns_reply_too_large",
+            "workloads",
+            f"guests cannot resolve {few(sorted(sizes))}, because the DNS reply has up to "
+            f"{max(sizes.values()):,} bytes and the MTU leaves {room:,}",
+            "give the name to fewer workloads, or to a load balancer",
         )
 
 
-def open_route_warnings(network: DesiredNetwork, existing: Collection[str]) -> Iterator[str]:
+def open_route_warnings(network: DesiredNetwork, existing: Collection[str]) -> Iterator[Diagnostic]:
     """Warn about a new route of `document` to private addresses behind a workload. The uplink does not hide them.
 
     :param existing: the prefixes of the routes that the network has.
@@ -136,13 +159,15 @@ def open_route_warnings(network: DesiredNetwork, existing: Collection[str]) -> I
     for route in raw_routes(network.document, network.name):
         prefix = str(route.get("ip_prefix"))
         if prefix not in existing and PRIVATE.has(prefix) and inside.has(str(route.get("nexthop"))):
-            yield (
-                f"document: hosts of the physical network can send packets to {prefix}, and its packets can leave "
-                "without SNAT; use routes of the workload instead"
+            yield Diagnostic(
+                "raw_route_open",
+                "document",
+                f"hosts of the physical network can send packets to {prefix}, and its packets can leave without SNAT",
+                "use routes of the workload instead",
             )
 
 
-def resolver_warnings(client: Client) -> Iterator[str]:
+def resolver_warnings(client: Client) -> Iterator[Diagnostic]:
     """Warn if the site's OVN does not answer all resolvers.
 
     The version of ovn-northd stands for that of the chassis, which no database has.
@@ -153,8 +178,11 @@ def resolver_warnings(client: Client) -> Iterator[str]:
     for row in settings:
         version = northd_version(row["options"])
         if NO_ANSWER_WITH_EDNS.affects(parse_version(version)):
-            yield (
-                f"workloads: OVN {version} does not answer DNS queries with EDNS, so systemd-resolved, "
-                "dig and Go programs may not resolve the names of the network; let such guests use the DNS server "
-                "directly and without the option edns0, or upgrade to OVN 24.03 or newer"
+            yield Diagnostic(
+                "dns_without_edns",
+                "workloads",
+                f"OVN {version} does not answer DNS queries with EDNS, so systemd-resolved, dig and Go programs "
+                "may not resolve the names of the network",
+                "let such guests use the DNS server directly and without the option edns0, or upgrade to OVN "
+                "24.03 or newer",
             )

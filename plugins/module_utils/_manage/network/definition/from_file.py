@@ -15,6 +15,7 @@ from .parse import read_network
 # The options that say how and where a network is applied.
 TASK_OPTIONS = (
     "wait",
+    "accept_warnings",
     "backup",
     "backup_dir",
     "backup_keep",

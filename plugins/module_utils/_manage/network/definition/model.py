@@ -15,6 +15,7 @@ from typing import Any, NamedTuple, Optional
 
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import SubnetRange
+from ...._base.diagnostic import Diagnostic
 from ...._ovn.network.names import RowNames
 from ...._ovn.network.records import SubnetRecord, UnmatchedRecord
 
@@ -308,7 +309,7 @@ class DesiredNetwork:
     document: dict[str, Any]
     saved: dict[tuple[str, str], list[str]]
     options: Mapping[str, Any]
-    warnings: list[str]
+    warnings: list[Diagnostic]
 
     def all_rules(self) -> list[Rule]:
         """Return the rules of all security groups."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional, TypeVar
 
+from ...._base.diagnostic import Diagnostic
 from ...._ovn.mistakes import AlreadyReported, Mistakes
 from ...._ovn.name_ranges import MOST_NAMES, has_range
 from ...._ovn.values import excerpt, expect, mapping
@@ -22,7 +23,7 @@ class OptionMistakes(Mistakes):
 
     def __init__(self) -> None:
         super().__init__()
-        self.warnings: list[str] = []
+        self.warnings: list[Diagnostic] = []
 
 
 class OptionReader:
@@ -86,7 +87,9 @@ class OptionReader:
     def warn_without_value(self, key: str, effect: str, remedy: str) -> None:
         """Warn if a key that protects something has no value, as after an empty variable."""
         if self.lacks_value(key):
-            self.mistakes.warnings.append(f"{self.place_of(key)}: has no value, so {effect}; {remedy}")
+            self.mistakes.warnings.append(
+                Diagnostic("key_without_value", self.place_of(key), f"has no value, so {effect}", remedy)
+            )
 
     @property
     def has_mistakes(self) -> bool:

@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._ovn.mistakes import AlreadyReported
 from ...._ovn.network.names import InternalGroup, RowNames
 from ...._ovn.network.records import UnmatchedRecord
@@ -98,7 +99,9 @@ def _excepted(
 ) -> Optional[Remote]:
     key = place.of("except")
     if "except" in written and written["except"] is None:
-        mistakes.warnings.append(f"{key}: has no value, so the rule has no exception; name them, or write []")
+        mistakes.warnings.append(
+            Diagnostic("key_without_value", key, "has no value, so the rule has no exception", "name them, or write []")
+        )
     if not listed(written.get("except")):
         return None
     excepted = mistakes.attempt(_RemoteReader(names, key, needs_addresses=True).read, written["except"])
@@ -210,7 +213,7 @@ class _RemoteReader:
             self._add_address(address)
 
 
-def _rules_without_effect(rules: list[Rule]) -> Iterator[str]:
+def _rules_without_effect(rules: list[Rule]) -> Iterator[Diagnostic]:
     """Warn if a group has a rule for some ports twice, once for all addresses, as after a file was copied."""
     unlimited = []
     for rule in rules:
@@ -218,9 +221,11 @@ def _rules_without_effect(rules: list[Rule]) -> Iterator[str]:
             unlimited.append((rule.action, rule.options))
     for rule in rules:
         if rule.remote and (rule.action, rule.options) in unlimited:
-            yield (
-                f"{rule.key}.{rule.remote_key}: has no effect, since the group has the same rule "
-                "for all addresses; remove one of them"
+            yield Diagnostic(
+                "rule_redundant",
+                f"{rule.key}.{rule.remote_key}",
+                "has no effect, since the group has the same rule for all addresses",
+                "remove one of them",
             )
 
 

@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any, Optional
 
 from ...._base.addresses import SubnetRange, subnet_of, text_of, version_of
+from ...._base.diagnostic import Diagnostic
 from ...._ovn.mistakes import AlreadyReported
 from ...._ovn.values import InvalidPolicy, expect, listed, number
 from . import values
@@ -254,20 +255,24 @@ def _router_addresses(
     return addresses
 
 
-def _missing_dns(uplink: Uplink, outside: Mapping[int, str], place: str) -> Iterator[str]:
+def _missing_dns(uplink: Uplink, outside: Mapping[int, str], place: str) -> Iterator[Diagnostic]:
     """Warn if a subnet that inherits no DNS server reaches the internet."""
     versions = [version for version in uplink.cidrs if outside.get(version, "none") != "none"]
     if not versions or not uplink.needs_dns:
         return
     if uplink.dns:
-        yield (
-            f"{place}: its guests cannot resolve internet names, because uplink.dns has no IPv{versions[0]} server; "
-            "add one, or write dns: [] in the subnet if they need none"
+        yield Diagnostic(
+            "dns_server_not_set",
+            place,
+            f"its guests cannot resolve internet names, because uplink.dns has no IPv{versions[0]} server",
+            "add one, or write dns: [] in the subnet if they need none",
         )
     else:
-        yield (
-            "uplink.dns: is not set, so guests cannot resolve internet names; "
-            "list your DNS servers, or write [] if the guests need none"
+        yield Diagnostic(
+            "dns_server_not_set",
+            "uplink.dns",
+            "is not set, so guests cannot resolve internet names",
+            "list your DNS servers, or write [] if the guests need none",
         )
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Mapping
 from typing import NamedTuple, Optional
 
-from ...._base.errors import few
+from ...._base.diagnostic import Diagnostic
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import Client
 from ...._base.ovsdb.schema import is_uuid
@@ -35,7 +35,7 @@ class BorderCrossing(NamedTuple):
     effect: str
 
 
-def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, problems: Problems) -> list[str]:
+def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, problems: Problems) -> list[Diagnostic]:
     """Return a warning about the crossings of a plan.
 
     With `only_own`, add them to the problems, and also the changes of rows without an owner.
@@ -63,10 +63,8 @@ def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, prob
         is_global = node.kind.entity.permanent and ownership.derived  # a network has no reason to write it
         if _is_of_another_owner(node, owner) or is_global:
             crossings.append(BorderCrossing(node.path, f"changes {_named(node)}"))
-    if not crossings:
-        return []
-    effects = few(f"{path}: {owner} {effect}" for path, effect in crossings)
-    return [f"{effects}; set only_own to refuse changes to the rows of others"]
+    remedy = "set only_own to refuse changes to the rows of others"
+    return [Diagnostic("changes_other_owner", path, f"{owner} {effect}", remedy) for path, effect in crossings]
 
 
 def _edited_rows_of_others(owner: str, plan: TreePlan) -> list[Node]:

@@ -14,6 +14,7 @@ from itertools import product
 from typing import NamedTuple, Optional
 
 from ...._base.addresses import IPV6, SubnetRange, is_link_local, parse_numbers, text_of
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import Conflict, few
 from ...._base.ovsdb.client import Client
 from ...._ovn.network.row_marks import workload_name
@@ -171,9 +172,9 @@ def _report(clashes: list[Clash], plan: TreePlan) -> None:
     if refused:
         remedy = _FOR_A_BACKUP if plan.ownership.restored else "use only addresses of your own"
         raise Conflict(few(clash.text for clash in refused), remedy=remedy, object=refused[0].address)
-    if clashes:
-        texts = few(clash.text for clash in clashes)
-        plan.current.warnings.append(f"{texts}; change that unless they share it on purpose")
+    for clash in clashes:
+        remedy = "change that unless they share it on purpose"
+        plan.current.warnings.append(Diagnostic("address_of_other_owner", clash.address, clash.text, remedy))
 
 
 def _owner_of(row: Row) -> Optional[str]:

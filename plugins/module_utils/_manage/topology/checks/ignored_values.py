@@ -10,13 +10,14 @@ from collections.abc import Iterable, Iterator
 from functools import cache
 from typing import Any, Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import SchemaMismatch
 from ...._base.ovsdb.client import Client
 from ...._base.ovsdb.schema import Schema
 from ...._ovn.match.columns import matches_in
 from ...._ovn.match.task import Matches
 from ...._ovn.tables.needs import NEEDS
-from ...rows.advice import spaces, summary
+from ...rows.advice import advice_for, spaces
 from ...rows.typed import FromNumber
 from ..document.kinds import Kind
 from ..document.nodes import Node, walk
@@ -26,20 +27,21 @@ _MEMBERS = {"Address_Set": "addresses", "Port_Group": "ports"}  # the column wit
 _STRING = re.compile('"[^"]*"')
 
 
-def document_advice(roots: Iterable[Node], schema: Schema) -> list[str]:
+def document_advice(roots: Iterable[Node], schema: Schema) -> list[Diagnostic]:
     """Return the warnings for all rows of a document that has been applied."""
     unsettled = [node for node in walk(roots) if not node.settled and node.child is None]
     new = [node for node in unsettled if node.row is None]
     warnings = list(_names_read_as_numbers(new))
     for node in new:
         warnings += spaces(node.desired, f"{node.path}.name")
-    warnings += summary(((node.path, node.desired, _afterwards(node)) for node in unsettled), schema)
+    for node in unsettled:
+        warnings += advice_for(node.path, node.desired, schema, _afterwards(node))
     return warnings
 
 
 def match_warnings(
     client: Client, roots: list[Node], matches: Matches, awaited: Iterable[tuple[str, str]] = ()
-) -> list[str]:
+) -> list[Diagnostic]:
     """Check the match expressions against the server's release, and return warnings about the rows that they name.
 
     :param awaited: table and name of the rows that need not exist yet.
@@ -78,7 +80,7 @@ def _suspect_matches_with_field(roots: list[Node], error: SchemaMismatch) -> Non
                     node.suspects = [*node.suspects, suspect]
 
 
-def _names_read_as_numbers(new: list[Node]) -> Iterator[str]:
+def _names_read_as_numbers(new: list[Node]) -> Iterator[Diagnostic]:
     """Warn about new names that YAML may have turned into a number: it reads 12:30:45 without quotes as 45045."""
     numbered = []
     for node in new:
@@ -91,7 +93,12 @@ def _names_read_as_numbers(new: list[Node]) -> Iterator[str]:
     number = int(first.desired.columns["name"])
     text = f"{number // 3600}:{number // 60 % 60:02}:{number % 60:02}"
     more = f" (and {len(numbered) - 1} more names are numbers)" if len(numbered) > 1 else ""
-    yield f"{first.path}.name: {number} is a number{more}; if this name is {text} in the task, write it in quotes"
+    yield Diagnostic(
+        "name_is_number",
+        f"{first.path}.name",
+        f"{number} is a number{more}",
+        f"if this name is {text} in the task, write it in quotes",
+    )
 
 
 @cache

@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 from typing import Any, Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import InvalidValue, few
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ...._ovn.match.acl_terms import STOPS
@@ -32,7 +33,7 @@ _PROTECTIONS = (
 
 def check_losses(
     removed: Mapping[str, PrunedRow], owned: int, limit: Optional[str], exact: bool, valueless: Mapping[str, str]
-) -> list[str]:
+) -> list[Diagnostic]:
     """Raise InvalidValue if too many rows would be removed, or if the document seems to be cut off.
 
     Otherwise, return warnings.
@@ -51,7 +52,7 @@ def check_losses(
         remedy = "restore the rest of the document, or write [] for no rows"
         if exact or is_most:
             raise InvalidValue(problem, option=path, remedy=remedy)
-        warnings.append(f"{path}: {problem}; {remedy}")
+        warnings.append(Diagnostic("list_without_value", path, problem, remedy))
     if exact and is_most:
         remedy = f"if this is intended, set prune_limit to {len(rows)}"
         raise InvalidValue(
@@ -94,7 +95,7 @@ def running_ports(client: Client, removed: Mapping[str, PrunedRow], only_workloa
 
 def lost_protections(
     client: Client, removed: Mapping[str, PrunedRow], changes: list[RowChange], network: Optional[str]
-) -> Iterator[str]:
+) -> Iterator[Diagnostic]:
     """Return warnings that name the removed rules that drop.
 
     A rule that goes with its parent, and is created again in another one, is not lost: this is how a switch gets a new
@@ -116,7 +117,11 @@ def lost_protections(
         created = _created_rules(changes, table, actions)
         lost = [uuid for uuid in uuids if uuid not in orphans or removed[uuid].label not in created]
         if labels := {titles.get(uuid) or removed[uuid].label for uuid in lost}:
-            yield f"prune removes {rules}, so their traffic may pass: {few(sorted(labels))}"
+            yield Diagnostic(
+                "prune_removes_drop_rules",
+                "",
+                f"prune removes {rules}, so their traffic may pass: {few(sorted(labels))}",
+            )
 
 
 def _generated_title(change: RowChange, network: Optional[str]) -> Optional[str]:

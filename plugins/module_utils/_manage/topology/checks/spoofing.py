@@ -12,6 +12,7 @@ from typing import Any
 
 from ...._base.address_ranges import EVERYTHING, AddressRanges
 from ...._base.addresses import version_of_text
+from ...._base.diagnostic import Diagnostic
 from ...._ovn.routes import RouterRows, Row, behind, gateway_ports, routes_of
 from ..document.nodes import Node, walk
 
@@ -20,7 +21,7 @@ _NEGATED = re.compile(r"\bip([46])\.src\s*!=")
 _OUTPORT = re.compile(r'\boutport\s*==\s*"[^"]*"')
 
 
-def spoofing_warnings(roots: Iterable[Node]) -> Iterator[str]:
+def spoofing_warnings(roots: Iterable[Node]) -> Iterator[Diagnostic]:
     """Warn about each router port in a physical network at which hosts can spoof addresses that ACLs trust."""
     tables: defaultdict[str, list[Node]] = defaultdict(list)
     for node in walk(roots):
@@ -39,9 +40,11 @@ def spoofing_warnings(roots: Iterable[Node]) -> Iterator[str]:
         inside = behind(routes_of(router), {*outside_names, *gateway_ports(router.ports)})
         dropped = _dropped_sources(name, _beside(port, tables["Logical_Router_Policy"]), address_sets)
         for match in _missing_policies(name, inside, trusted, dropped):
-            yield (
-                f"{port.path}: hosts in the physical network can spoof addresses behind the router, "
-                f"which ACLs trust; add a policy that drops {match}"
+            yield Diagnostic(
+                "spoofing_possible",
+                port.path,
+                "hosts in the physical network can spoof addresses behind the router, which ACLs trust",
+                f"add a policy that drops {match}",
             )
 
 

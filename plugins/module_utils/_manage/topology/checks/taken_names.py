@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import Conflict, few
 from ...._base.ovsdb.client import Client, Select, guard
 from ...._ovn.tables.declare import Ref
@@ -75,7 +76,7 @@ def _refuse_if_foreign(client: Client, node: Node, uuids: list[str], ownership: 
             raise Conflict(problem, option=node.path, remedy=_remedy(node, ownership), table=table, object=node.label)
 
 
-def reused_port_names(owner: str, plan: TreePlan) -> Iterator[str]:
+def reused_port_names(owner: str, plan: TreePlan) -> Iterator[Diagnostic]:
     """Warn about new ports whose names another owner has given up while they were in use.
 
     A chassis binds a port to any interface with its name.
@@ -89,8 +90,10 @@ def reused_port_names(owner: str, plan: TreePlan) -> Iterator[str]:
     for change, entry in plan.journal.entries().items():
         names = sorted(created.intersection(map(str, listed(entry.get("stopped_ports")))))
         if names and entry.get("owner") != owner:
-            yield (
-                f"{entry.get('owner')} removed ports with the same names while they were up, at {time_of(change)}: "
-                f"{few(names)}; its machines get the ports of {owner} if they still run, so stop them, "
-                "or give the ports other names"
+            yield Diagnostic(
+                "port_names_reused",
+                "",
+                f"{entry.get('owner')} removed ports with the same names while they were up, at "
+                f"{time_of(change)}: {few(names)}; its machines get the ports of {owner} if they still run",
+                "stop them, or give the ports other names",
             )

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ...rows.other_owners import is_marked
@@ -53,14 +54,14 @@ def _parents_of_unknown_rows(
     return by_table
 
 
-def added_by_hand_warning(rows: list[str], wording: Wording) -> Iterator[str]:
+def added_by_hand_warning(rows: list[str], wording: Wording) -> Iterator[Diagnostic]:
     """Warn about the result of `added_by_hand`."""
     if rows:
         problem = f"{wording.keeps_rows} without an owner, which the document does not have: {few(rows)}"
-        yield f"{problem}; {wording.remedy_for_unowned_rows}"
+        yield Diagnostic("unowned_rows_kept", "", problem, wording.remedy_for_unowned_rows)
 
 
-def rows_not_reset(kinds: Kinds, journal: Journal, ownership: Ownership) -> Iterator[str]:
+def rows_not_reset(kinds: Kinds, journal: Journal, ownership: Ownership) -> Iterator[Diagnostic]:
     """Warn about existing rows of the document that are not the owner's."""
     without_owner = []
     of_other_owners = []
@@ -75,10 +76,14 @@ def rows_not_reset(kinds: Kinds, journal: Journal, ownership: Ownership) -> Iter
             without_owner.append(name)
     if without_owner:
         remedy = "set adopt: true for one run if they belong to this document"
-        yield f"exact does not reset rows without an owner: {few(without_owner)}; {remedy}"
+        yield Diagnostic(
+            "rows_not_reset", "", f"exact does not reset rows without an owner: {few(without_owner)}", remedy
+        )
     if of_other_owners:
         remedy = "move their values to the documents of these owners"
-        yield f"exact does not reset rows of other owners: {few(of_other_owners)}; {remedy}"
+        yield Diagnostic(
+            "rows_not_reset", "", f"exact does not reset rows of other owners: {few(of_other_owners)}", remedy
+        )
 
 
 def _rows_of_others(kinds: Kinds) -> Iterator[Node]:

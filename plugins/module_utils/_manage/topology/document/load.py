@@ -10,7 +10,7 @@ import re
 from typing import Any
 
 from ...._base.errors import InvalidValue
-from .repeated_keys import RepeatedKey
+from ...._base.repeated_keys import RepeatedKey
 
 # Byte order marks, with which Windows begins files. The longer ones come first, since one begins like another.
 _MARKS = (

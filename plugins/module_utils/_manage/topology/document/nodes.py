@@ -11,6 +11,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import Any, Callable, NamedTuple, Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import InvalidValue, OvsdbError, printable
 from ...._base.ovsdb.schema import is_uuid
 from ...._ovn.match.columns import matches_in
@@ -23,6 +24,7 @@ from ...rows.current import StoredRow
 from ...rows.desired import Desired, put_option
 from ...rows.result import identity_label
 from ...rows.typed import kind_of, typed
+from ...rows.validate import already_invalid
 from .kinds import ROOTS, UUID, Branch, Kind, plural
 from .suspect_values import SuspectValue, check_match, validate
 from .wording import Wording
@@ -190,9 +192,9 @@ class DocumentProblem(NamedTuple):
         return f"{message}; {self.remedy}" if self.remedy else message
 
     @property
-    def warning_about_existing_row(self) -> str:
-        """The sentence for a row that the document does not change."""
-        return f"{self.message}; the existing row already has this problem"
+    def warning_about_existing_row(self) -> Diagnostic:
+        """The warning for a row that the document does not change."""
+        return already_invalid(self.path, self.problem, self.remedy)
 
 
 def listed_twice(node: Node, first: Node) -> DocumentProblem:

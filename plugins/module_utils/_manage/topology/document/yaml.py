@@ -17,8 +17,8 @@ from typing import Any
 with contextlib.suppress(ImportError):  # the module reports a missing library when it needs it
     import yaml  # type: ignore[import-untyped]
 
+from ...._base.repeated_keys import RepeatedKey, same
 from ...rows.typed import WrittenFloat, WrittenInt, number
-from .repeated_keys import RepeatedKey, same
 
 _MOST = 1_000_000  # values of a document with aliases
 _RATIO = 100  # or values for each list and dictionary that is written

@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import InvalidValue, NotFound
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
@@ -30,7 +31,7 @@ def export(
     client: Client,
     owner: Optional[str] = None,
     roots: Optional[Mapping[str, list[str]]] = None,
-    warnings: Optional[list[str]] = None,
+    warnings: Optional[list[Diagnostic]] = None,
 ) -> Document:
     """Return the database as a document.
 
@@ -94,7 +95,7 @@ class Export:
                 document[name] = rows
         return document
 
-    def omission_warnings(self) -> Iterator[str]:
+    def omission_warnings(self) -> Iterator[Diagnostic]:
         """Name the related rows that `document` has omitted."""
         from .omissions import ExportedRows, omission_warnings
 

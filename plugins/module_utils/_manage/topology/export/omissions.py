@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import counted, few
 from ...._base.ovsdb.changes import uuids_in
 from ...._ovn.match.columns import matches_in
@@ -33,7 +34,7 @@ class ExportedRows(NamedTuple):
     kinds: Mapping[str, Kind]
 
 
-def omission_warnings(rows: ExportedRows, has_owner: bool) -> Iterator[str]:
+def omission_warnings(rows: ExportedRows, has_owner: bool) -> Iterator[Diagnostic]:
     """Return a warning for the omitted port groups of the exported ports, and one for each table with omitted targets.
 
     The export does not add these rows itself. Port groups span switches, and the document is often applied with
@@ -43,9 +44,12 @@ def omission_warnings(rows: ExportedRows, has_owner: bool) -> Iterator[str]:
     groups = _groups_of_ports(rows)
     if groups:
         labels = sorted(f"{group['name']} ({counted(len(group['acls']), 'ACL')})" for group in groups.values())
-        yield (
-            f"roots: the export omits these port_groups, which contain exported ports: {few(labels, _NAMED)}. "
-            f"Ports that are recreated from it lose these memberships and ACLs; add the groups to roots{of_others}"
+        yield Diagnostic(
+            "export_omits_rows",
+            "roots",
+            f"the export omits these port_groups, which contain exported ports: {few(labels, _NAMED)}. Ports "
+            "that are recreated from it lose these memberships and ACLs",
+            f"add the groups to roots{of_others}",
         )
 
     names_by_table: dict[str, set[str]] = {}
@@ -54,10 +58,12 @@ def omission_warnings(rows: ExportedRows, has_owner: bool) -> Iterator[str]:
             names_by_table.setdefault(table, set()).add(rows.names.get(uuid, uuid))
     for table, names in sorted(names_by_table.items()):
         selected = "them" if plural(table) in ROOTS else "the rows that contain them"
-        yield (
-            f"roots: the export omits these {plural(table)}, which exported rows refer to: "
-            f"{few(sorted(names), _NAMED)}. They must exist where the document is applied; "
-            f"add {selected} to roots{of_others}"
+        yield Diagnostic(
+            "export_omits_rows",
+            "roots",
+            f"the export omits these {plural(table)}, which exported rows refer to: "
+            f"{few(sorted(names), _NAMED)}. They must exist where the document is applied",
+            f"add {selected} to roots{of_others}",
         )
 
 

@@ -15,6 +15,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Callable, Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import Conflict, InvalidValue, NotFound, OvsdbError, few
 from ...._base.ovsdb.client import Client, invoking_user
 from ...._base.ovsdb.schema import check_text
@@ -69,7 +70,7 @@ class Record:
     id: str = field(default_factory=_new_id)
     digest: str = ""
     summary: list[str] = field(default_factory=list)
-    warnings: list[str] = field(default_factory=list)
+    warnings: list[Diagnostic] = field(default_factory=list)
     interruptions: list[Interruption] = field(default_factory=list)
     is_written: bool = False
     _backup: Optional[Path] = None
@@ -141,7 +142,7 @@ class Record:
         remedy = f"Nothing was written. To accept this, set allow_interruptions to {confirmation(self.interruptions)}"
         raise WouldInterrupt("\n".join([*interruption_lines(self.interruptions), remedy]), option="protect_running")
 
-    def _check_repository(self, plan: TreePlan) -> list[str]:
+    def _check_repository(self, plan: TreePlan) -> list[Diagnostic]:
         """Warn if a task takes an owner from another repository, since two teams may have chosen the same name.
 
         With `only_own`, it must change nothing.
@@ -154,23 +155,34 @@ class Record:
         if plan.ownership.only and plan.changes:
             remedy = "choose another name, or to move it, apply it once without a change"
             raise Conflict(problem, option="repository", remedy=remedy, object=owner)
-        return [f"repository: {problem}, and this task takes it over; if both have it, rename one of them"]
+        return [
+            Diagnostic(
+                "owner_in_other_repository",
+                "repository",
+                f"{problem}, and this task takes it over",
+                "if both have it, rename one of them",
+            )
+        ]
 
-    def _rollback_warnings(self, plan: TreePlan) -> Iterator[str]:
+    def _rollback_warnings(self, plan: TreePlan) -> Iterator[Diagnostic]:
         restored = plan.ownership.restored
         if restored is None:
             return
         if self.undone:
             later = [*later_changes(restored.footprint, plan.changes)] if restored.footprint else []
             if later:
-                yield (
-                    f"undo: the rollback also reverts what was changed afterwards: {few(later)}; "
-                    "repeat these changes if they are still needed"
+                yield Diagnostic(
+                    "undo_reverts_later_changes",
+                    "undo",
+                    f"the rollback also reverts what was changed afterwards: {few(later)}",
+                    "repeat these changes if they are still needed",
                 )
         elif restored.site and _is_another_site(restored.site, plan.journal.site):
-            yield (
-                f"the backup is of {_described(restored.site)}, "
-                f"but this Northbound is {_described(plan.journal.site)}; check the file and the inventory"
+            yield Diagnostic(
+                "backup_of_other_site",
+                "",
+                f"the backup is of {_described(restored.site)}, but this Northbound is {_described(plan.journal.site)}",
+                "check the file and the inventory",
             )
 
     def _write_backup(self, client: Client, plan: TreePlan) -> None:
@@ -186,7 +198,9 @@ class Record:
             if self.requires_backup:
                 e.notes.append("nothing was changed")
                 raise
-            self.warnings.append(f"{e.message}; the change has no backup, and cannot be undone")
+            self.warnings.append(
+                Diagnostic("backup_not_written", "", f"{e.message}; the change has no backup, and cannot be undone")
+            )
 
     def _discard_backup(self) -> None:
         if self._backup:

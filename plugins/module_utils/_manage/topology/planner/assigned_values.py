@@ -15,6 +15,7 @@ from itertools import chain
 from typing import Any, NamedTuple, Optional
 
 from ...._base.addresses import ips_of, macs_of
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._base.ovsdb.client import MANY, Client, Select
 from ...._ovn.relations import ADDRESS_COLUMNS, address_entries
@@ -38,7 +39,7 @@ class _Write(NamedTuple):
         return self.port.parent.row if self.port.parent else None
 
 
-def keep_assigned(client: Client, kinds: Kinds, removed: Container[str], restoring: bool) -> list[str]:
+def keep_assigned(client: Client, kinds: Kinds, removed: Container[str], restoring: bool) -> list[Diagnostic]:
     """Take those assigned values out of the desired ports that must not be written, and return warnings.
 
     :param restoring: the document is a backup, whose values also replace those of existing ports.
@@ -71,7 +72,7 @@ def _drop(port: Node, column: str) -> None:
     port.desired = replace(port.desired, columns=columns)
 
 
-def _drop_taken(writes: list[_Write], taken: Mapping[tuple[Any, ...], str]) -> list[str]:
+def _drop_taken(writes: list[_Write], taken: Mapping[tuple[Any, ...], str]) -> list[Diagnostic]:
     """Drop the values that another port has, and return a warning about them."""
     lost = []
     for write in writes:
@@ -79,7 +80,17 @@ def _drop_taken(writes: list[_Write], taken: Mapping[tuple[Any, ...], str]) -> l
         if holders:
             lost.append(f"{write.port.label} ({write.port.desired.columns[write.column]}, which {holders[0]} has)")
             _drop(write.port, write.column)
-    return [f"OVN assigns other dynamic addresses or VLANs than the document has to {few(lost)}"] if lost else []
+    return (
+        [
+            Diagnostic(
+                "dynamic_values_taken",
+                "",
+                f"OVN assigns other dynamic addresses or VLANs than the document has to {few(lost)}",
+            )
+        ]
+        if lost
+        else []
+    )
 
 
 def _exclusive_values(write: _Write) -> list[tuple[Any, ...]]:

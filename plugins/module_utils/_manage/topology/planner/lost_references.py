@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import Client, Select
@@ -28,7 +29,7 @@ def lost_references(
     kept: Mapping[str, Node],
     exact: bool,
     problems: Problems,
-) -> Iterator[str]:
+) -> Iterator[Diagnostic]:
     """Return warnings about the references that others lose.
 
     With `exact`, a row that would lose the only one of a column is an error.
@@ -52,7 +53,11 @@ def lost_references(
             )
             problems.add("prune", problem, "clear this column, or keep the row in the document")
         else:
-            yield f"prune removes {column.ref_table} {targets}, which {table} {rows} loses from {name}"
+            yield Diagnostic(
+                "prune_breaks_reference",
+                "",
+                f"prune removes {column.ref_table} {targets}, which {table} {rows} loses from {name}",
+            )
 
 
 def _weak_references(schema: Schema, removed: Mapping[str, PrunedRow]) -> Iterator[tuple[str, str]]:
@@ -66,7 +71,7 @@ def _weak_references(schema: Schema, removed: Mapping[str, PrunedRow]) -> Iterat
                 yield table, column.name
 
 
-def lost_names(client: Client, owner: str, removed: Mapping[str, PrunedRow], kinds: Kinds) -> Iterator[str]:
+def lost_names(client: Client, owner: str, removed: Mapping[str, PrunedRow], kinds: Kinds) -> Iterator[Diagnostic]:
     """Return warnings about the rows of others that name a removed port in a string, such as `parent_name`."""
     for target in ("Logical_Switch_Port", "Logical_Router_Port"):
         gone = _vanishing_names(target, removed, kinds)
@@ -79,9 +84,11 @@ def lost_names(client: Client, owner: str, removed: Mapping[str, PrunedRow], kin
                     users[user] = sorted(lost)
             if users:
                 rows, names = _named(client, table, users)
-                yield (
-                    f"prune removes {target} {names}, which {table} {rows} names in {text.column}; "
-                    "OVN ignores this value from now on"
+                yield Diagnostic(
+                    "prune_breaks_reference",
+                    "",
+                    f"prune removes {target} {names}, which {table} {rows} names in {text.column}; OVN ignores "
+                    "this value from now on",
                 )
 
 

@@ -14,6 +14,7 @@ from collections.abc import Collection, Container, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import Conflict, few
 from ...._base.ovsdb.client import Select, guard
 from ...._ovn.tables.columns import OWNER_KEY
@@ -109,7 +110,7 @@ def _inherit_own(kinds: Kinds) -> None:
                 node.own = node.parent is not None and node.parent.own
 
 
-def leave_to_others(kinds: Kinds, borrowed: Container[str]) -> list[str]:
+def leave_to_others(kinds: Kinds, borrowed: Container[str]) -> list[Diagnostic]:
     """Take the values of rows out of a backup that another owner has now, and return a warning.
 
     :param borrowed: the uuids of the rows that were not the owner's at the time of the backup either.
@@ -125,7 +126,17 @@ def leave_to_others(kinds: Kinds, borrowed: Container[str]) -> list[str]:
             if owner and node.written and has_values(node.written):
                 _forget_values(node, node.written)
                 left.append(f"{kind.entity.table} {node.label} of {owner}")
-    return [f"the rollback leaves rows unchanged that belong to other owners now: {few(left)}"] if left else []
+    return (
+        [
+            Diagnostic(
+                "undo_skips_other_owners",
+                "",
+                f"the rollback leaves rows unchanged that belong to other owners now: {few(left)}",
+            )
+        ]
+        if left
+        else []
+    )
 
 
 def _forget_values(node: Node, written: Desired) -> None:

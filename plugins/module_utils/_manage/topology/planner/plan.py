@@ -9,6 +9,7 @@ from collections.abc import Container
 from dataclasses import dataclass, field, replace
 from typing import Any, Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import Conflict, InvalidValue, SchemaMismatch
 from ...._base.ovsdb.client import Select, guard
 from ...._base.ovsdb.schema import Named, Schema
@@ -62,7 +63,7 @@ class TreePlan:
     unowned: list[str] = field(default_factory=list)
     stopped_ports: list[str] = field(default_factory=list)
     crosses_border: bool = False
-    effects: list[str] = field(default_factory=list)
+    effects: list[Diagnostic] = field(default_factory=list)
     guards: list[Operation] = field(default_factory=list)
     operations: list[Operation] = field(default_factory=list)
     acl_guards: list[Operation] = field(default_factory=list)  # follow the operations

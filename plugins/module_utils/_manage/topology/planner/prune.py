@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from itertools import chain, islice
 from typing import Any, NamedTuple, Optional
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import Client, Select, guard, guard_existence
@@ -242,7 +243,7 @@ class Pruner:
         if removed:
             plan.current.warnings += self._losses_of_others()
 
-    def _losses_of_others(self) -> Iterator[str]:
+    def _losses_of_others(self) -> Iterator[Diagnostic]:
         from .lost_references import lost_names, lost_references
 
         yield from lost_references(self.client, self.owner, self.removed, self._kept, self.exact, self.problems)

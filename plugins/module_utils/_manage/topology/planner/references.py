@@ -113,7 +113,7 @@ def refuse_without_vital_rows(
                 if node.row or (ref, name) not in missing:
                     continue
                 if expected:
-                    expected.uuid(ref.table, name, _missing_row(path, ref, name).message)
+                    expected.uuid(ref.table, name, path, _missing_row(path, ref, name).problem)
                 else:
                     problems.append(_missing_row(path, ref, name))
 

@@ -1,0 +1,88 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each warning and health finding has a documented code, and can be accepted wherever it appears.
+
+`run_module` also checks the codes of each result.
+"""
+
+from __future__ import annotations
+
+import ast
+import re
+
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.project.sources import python_nodes
+from ansible_collections.northbound.ovn.tests.support.project.warning_codes import (
+    DECLARED,
+    SECTIONS,
+    SOURCE,
+    generated_files,
+)
+
+SOURCES = {path: path.read_text() for path in (ROOT / "plugins").rglob("*.py") if path != SOURCE}
+# The codes of faults are those of `explain`. These packages report faults to `health` and to the roles.
+WITH_FAULTS = ("module_utils/_deploy/", "plugin_utils/_diagnose/health/")
+_CALL_WITH_CODE = re.compile(
+    r"(?:Diagnostic|_Symptom|report\.warning|(?:report\.| )problem|report\.add|notices\.add)"
+    r'\(\s*(?:severity,\s*)?"([^"]*)"'
+)
+
+
+def _fault_codes() -> set[str]:
+    codes: set[str] = set()
+    for path, text in SOURCES.items():
+        if any(package in str(path) for package in WITH_FAULTS):
+            codes.update(name.lower() for name in re.findall(r"\bCode\.([A-Z_]+)", text))
+    return codes
+
+
+def _literal_codes() -> set[str]:
+    return {code for text in SOURCES.values() for code in _CALL_WITH_CODE.findall(text)}
+
+
+def test_generated_files_are_current() -> None:
+    for path, content in generated_files().items():
+        assert path.read_text() == content, "run tools/warning-codes"
+
+
+def test_each_code_is_declared_once_and_explained() -> None:
+    assert len(DECLARED) == len(set(DECLARED))
+    for section in SECTIONS:
+        for code, meaning in section["codes"].items():
+            assert re.fullmatch("[a-z]+(_[a-z]+)*", code)
+            assert meaning.endswith("."), code
+
+
+def test_used_and_declared_codes_are_the_same() -> None:
+    assert _literal_codes() | _fault_codes() == set(DECLARED), "correct docs/reference/warnings.yml"
+
+
+def test_nothing_prints_a_warning_without_a_code() -> None:
+    """Only the `line` of a diagnostic, and the count of the accepted ones, reach Ansible's functions for warnings."""
+    printed = set()
+    for text in SOURCES.values():
+        if ".warn" not in text:
+            continue
+        for node in python_nodes(text):
+            if isinstance(node, ast.Call) and re.search(
+                r"(?i)\.warn$|display(\(\))?\.warning$", ast.unparse(node.func)
+            ):
+                printed.add(ast.unparse(node.args[0]))
+    others = {argument for argument in printed if not argument.endswith(".line")}
+    assert others == {"accepted_line(accepted)", "' '.join(line.splitlines())"}  # the latter from `ShownWarnings`
+
+
+def test_roles_and_playbooks_pass_the_accepted_warnings() -> None:
+    warning = {path.stem for path, text in SOURCES.items() if "\ndiagnostics:\n" in text}
+    warning -= {"installation", "ovsdb_backup", "ovsdb_backup_info"}  # their warnings cannot be accepted
+    warning -= {"repository_step"}  # the `repository` action shows its warnings
+    calls = 0
+    for path in [*(ROOT / "roles").rglob("tasks/**/*.yml"), *(ROOT / "playbooks").rglob("*.yml")]:
+        for _indent, module, options in re.findall(
+            r"(?m)^( +)northbound\.ovn\.(\w+):(?: #.*)?\n((?:\1 .*\n)*)", path.read_text()
+        ):
+            if module in warning:
+                calls += 1
+                assert "accept_warnings:" in options, f"{path}: {module}"
+    assert calls > 10
