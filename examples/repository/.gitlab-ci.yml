@@ -5,8 +5,6 @@ test:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   variables:
     ANSIBLE_CONFIG: ansible.cfg # Ansible would ignore it in the runner's world-writable directory
-    ANSIBLE_DISPLAY_OK_HOSTS: "false"
-    ANSIBLE_DISPLAY_SKIPPED_HOSTS: "false"
   script:
     - apt-get update
     - >-
@@ -20,7 +18,8 @@ test:
       || echo "The target branch cannot be applied, so all networks are listed as new." > changes.txt
     - rm -f overview.html
     - >-
-      ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" -e '{ovn_expectations: []}' | tee -a changes.txt
+      ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" -e '{ovn_expectations: []}'
+      | sed -nE 's/^  ([^ ]+: .*)/\1/p' | tee -a changes.txt
     - ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site"
   artifacts:
     when: always # reviewers also need the changes if an expectation fails

@@ -38,7 +38,7 @@ def test_gitlab(repository: Path) -> None:
     job = yaml.safe_load((repository / ".gitlab-ci.yml").read_text())["test"]
     output = run(repository, "\n".join(job["script"]), CI_MERGE_REQUEST_TARGET_BRANCH_NAME="main", **job["variables"])
     changes, page = ((repository / path).read_text() for path in job["artifacts"]["paths"])
-    assert [line.split(",")[0].strip() for line in changes.splitlines() if ": + " in line] == ["shop: + workload web-2"]
+    assert [line.split(",")[0] for line in changes.splitlines()] == ["shop: + workload web-2", "crm: no change"]
     assert "Expectations met: 5, with real packets" in output
     assert "web-2" in page
 
@@ -49,6 +49,19 @@ def test_github(repository: Path) -> None:
     network.write_text(network.read_text().replace("5432", "3306"))
     job = yaml.safe_load((repository / ".github/workflows/test.yml").read_text())["jobs"]["test"]
     _checkout, step, _upload = job["steps"]
-    with pytest.raises(AssertionError, match=r"(?s)the website reaches its database.*No rule of db-1's"):
-        run(repository, f"set -o pipefail\n{step['run']}", GITHUB_BASE_REF="main", **job["env"])
+    with pytest.raises(AssertionError, match=r"(?s)the website reaches its database.*No rule of db-1's") as failure:
+        run(repository, f"set -o pipefail\n{step['run']}", GITHUB_BASE_REF="main")
+    assert "northbound.ovn.explain" not in str(failure.value), "this command would examine the real site"
     assert "3306" in (repository / "changes.txt").read_text()
+
+
+def test_quiet_output(repository: Path) -> None:
+    """The example's ansible.cfg hides the tasks that change nothing, but neither progress nor the answer."""
+    play = yaml.safe_load((repository / "test.yml").read_text())[:2]
+    play.append({"ansible.builtin.import_playbook": "northbound.ovn.drift"})
+    (repository / "quiet.yml").write_text(yaml.safe_dump(play))
+    output = run(repository, "ansible-playbook quiet.yml -e ovn_scratch_dir=$PWD/.site")
+    assert "\nok: " not in output
+    assert "\nskipping: [" not in output
+    assert "  Writing the change" in output
+    assert "  The Northbound matches the documents of crm, shop." in output

@@ -9,9 +9,6 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
-    env:
-      ANSIBLE_DISPLAY_OK_HOSTS: "false"
-      ANSIBLE_DISPLAY_SKIPPED_HOSTS: "false"
     steps:
       - uses: actions/checkout@v7
       - shell: bash
@@ -27,7 +24,7 @@ jobs:
           ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site ovn_documents=$work/documents" -e '{ovn_expectations: []}' > "$work/log" ||
             echo "The target branch cannot be applied, so all networks are listed as new." > changes.txt
           rm -f overview.html
-          ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" -e '{ovn_expectations: []}' | tee -a changes.txt
+          ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" -e '{ovn_expectations: []}' | sed -nE 's/^  ([^ ]+: .*)/\1/p' | tee -a changes.txt
           ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site"
       - uses: actions/upload-artifact@v7
         if: always() # reviewers also need the changes if an expectation fails
