@@ -7,7 +7,7 @@ from __future__ import annotations
 
 
 class ModuleDocFragment:
-    """For the modules with connection options."""
+    """For the modules with connection options, and for others that have warnings."""
 
     DOCUMENTATION = r"""
 options:

@@ -26,6 +26,7 @@ author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
   - northbound.ovn._attributes
+  - northbound.ovn._warnings
 options:
   db:
     description: Address of the Open vSwitch database on this host.
@@ -376,7 +377,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host im
     open_vswitch,
     running_version,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import ACCEPT_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 
@@ -440,6 +441,7 @@ def main() -> None:
     module = start(
         {
             **LOCAL_SPEC,
+            **ACCEPT_SPEC,
             "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
             **{key.option: key.kind.argument() for key in KEYS},
             "default_ct_zone_range": {"type": "str"},

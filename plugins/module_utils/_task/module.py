@@ -41,14 +41,14 @@ LOCAL = {
     "hardware_vtep": _VSWITCH_SOCKET,
 }
 
+ACCEPT_SPEC: dict[str, Any] = {"accept_warnings": {"type": "list", "elements": "raw"}}
 TLS_SPEC: dict[str, Any] = {
     # a path, not a key
     "private_key": {"type": "path", "fallback": (env_fallback, ["OVN_PRIVATE_KEY"]), "no_log": False},
     "certificate": {"type": "path", "fallback": (env_fallback, ["OVN_CERTIFICATE"])},
     "ca_cert": {"type": "path", "fallback": (env_fallback, ["OVN_CA_CERT"])},
     "timeout": {"type": "int", "default": 30},
-    # in all modules of an action group, so that module_defaults can set it
-    "accept_warnings": {"type": "list", "elements": "raw"},
+    **ACCEPT_SPEC,  # in all modules of an action group, so that module_defaults can set it
 }
 
 
