@@ -15,11 +15,11 @@ test:
     - git archive FETCH_HEAD | tar -x -C "$work"
     - >-
       ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site ovn_documents=$work/documents" -e '{ovn_expectations: []}' > "$work/log"
-      || echo "The target branch cannot be applied, so all networks are listed as new." > changes.txt
+      || echo "The target branch cannot be applied with this inventory, so all networks are listed as new." > changes.txt
     - rm -f overview.html
     - >-
       ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" -e '{ovn_expectations: []}'
-      | sed -nE 's/^  ([^ ]+: .*)/\1/p' | tee -a changes.txt
+      | sed -nE '/^  Page:/d; s/^  ([^ ]+: .*)/\1/p' | tee -a changes.txt
     - ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site"
   artifacts:
     when: always # reviewers also need the changes if an expectation fails

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic, condensed
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.list_action import ComparisonAction
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import plan
 
@@ -21,6 +22,9 @@ class ActionModule(ComparisonAction):
     def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Run the module. A host without netaddr, as before its first deployment, returns an incomplete comparison."""
         result: dict[str, Any] = super().run(tmp, task_vars)
+        # Without display_ok_hosts, Ansible hides the warnings of an unchanged task. It prints none twice.
+        for warning in condensed(Diagnostic(**record) for record in result.get("diagnostics", ())):
+            self._display.warning(warning.line)
         settings = self._task.args.get("settings") or {}
         if not result.get("complete", True) and settings.get("state") != "absent":
             problems = plan("chassis_plan", (task_vars or {})["ansible_facts"], settings)["problems"]

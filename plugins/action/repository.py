@@ -135,6 +135,8 @@ class ActionModule(ActionBase):
             pending = run.pending
 
         warnings = ShownWarnings.of(self._diagnostics, acceptance)
+        for line in warnings.lines:  # without display_ok_hosts, Ansible hides those in the result of an unchanged task
+            self._display.warning(line)
         notes = [*ShownWarnings.of(self._repeated, acceptance).lines, *warnings.accepted]
         hosts = self._variables["groups"].get("ovn_chassis", [])
 
@@ -144,7 +146,7 @@ class ActionModule(ActionBase):
             "pending": pending,
             "probes": list(probes(pending.get("uplinks", ()), hosts, self._variables["hostvars"])),
             "diff": self._diffs,
-            "warnings": [*self._warnings_of_ansible, *warnings.lines],
+            "warnings": self._warnings_of_ansible,
             "diagnostics": warnings.records,
         }
 

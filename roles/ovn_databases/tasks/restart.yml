@@ -2,7 +2,9 @@
 - name: Show why database servers restart
   northbound.ovn.answer:
     lines:
-      - "{{ inventory_hostname }}: {{ item.unit }} restarts, since {{ __ovn_databases_running.outdated[item.unit] | default('it does not respond or cannot write') }}."
+      - >-
+        {{ inventory_hostname }}: {{ item.unit }} restarts, since
+        {{ __ovn_databases_running.outdated[item.unit] | default('it does not respond or cannot write') }}.
   loop: "{{ __ovn_databases_databases }}"
   loop_control:
     label: "{{ item.unit }}"

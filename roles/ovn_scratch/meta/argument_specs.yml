@@ -27,4 +27,3 @@ argument_specs:
           - The databases remain for the next run.
         type: bool
         default: true
-      ovn_accept_warnings: {type: raw, description: "Shared variable. The warnings to accept, as listed in C(docs/reference/warnings.md)."}

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 import shutil
 import subprocess
 from pathlib import Path
@@ -56,12 +57,15 @@ def test_github(repository: Path) -> None:
 
 
 def test_quiet_output(repository: Path) -> None:
-    """The example's ansible.cfg hides the tasks that change nothing, but neither progress nor the answer."""
+    """The example's ansible.cfg hides the tasks that change nothing, but no progress, warning or answer."""
     play = yaml.safe_load((repository / "test.yml").read_text())[:2]
     play.append({"ansible.builtin.import_playbook": "northbound.ovn.drift"})
     (repository / "quiet.yml").write_text(yaml.safe_dump(play))
+    network = repository / "documents/shop/network.yml"
+    network.write_text(re.sub(r"(?m)^  dns: .*\n", "", network.read_text()))
     output = run(repository, "ansible-playbook quiet.yml -e ovn_scratch_dir=$PWD/.site")
     assert "\nok: " not in output
     assert "\nskipping: [" not in output
     assert "  Writing the change" in output
     assert "  The Northbound matches the documents of crm, shop." in output
+    assert "[dns_server_not_set]" in run(repository, "ansible-playbook quiet.yml -e ovn_scratch_dir=$PWD/.site 2>&1")

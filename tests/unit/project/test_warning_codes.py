@@ -70,7 +70,7 @@ def test_nothing_prints_a_warning_without_a_code() -> None:
             ):
                 printed.add(ast.unparse(node.args[0]))
     others = {argument for argument in printed if not argument.endswith(".line")}
-    assert others == {"accepted_line(accepted)", "' '.join(line.splitlines())"}  # the latter from `ShownWarnings`
+    assert others == {"accepted_line(accepted)", "line", "' '.join(line.splitlines())"}  # the lines of `ShownWarnings`
 
 
 def test_roles_and_playbooks_pass_the_accepted_warnings() -> None:

@@ -162,7 +162,7 @@ def test_southbound_that_cannot_be_read(directory: Path, release: str, warns: bo
         warnings = wait_for_backends(
             northbound, lambda: Client("OVN_Southbound", missing, timeout=1), [inserted["uuid"][1]]
         )
-    assert ["it is unknown whether" in warning for warning in warnings] == [True] * warns
+    assert [warning.code for warning in warnings] == ["backends_unknown"] * warns
 
 
 def write_balancer(site: Site, backend: str, wait: str, **options: int) -> list[str]:

@@ -1,3 +1,0 @@
----
-- name: Use the facts that the playbook has gathered
-  block: [] # Ansible warns about an empty file
