@@ -11,6 +11,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 
 UPLINK = {"network": "public", "gateway": "192.0.2.254/24", "addresses": "192.0.2.10-192.0.2.99", "dns": ["192.0.2.53"]}
+UNUSABLE = ("listener_unusable", "some_backends_blocked", "rule_unusable")
 DUAL_UPLINK = {
     **UPLINK,
     "gateway": ["192.0.2.254/24", "2001:db8::1/64"],
@@ -93,6 +94,8 @@ class Networks:
         usual = ["network_loss", "backup_written"]
         if "EDNS" not in warns:  # every network gets this warning on OVN 23.03
             usual.append("dns_without_edns")
+        # Many tests have rules that are not meant to work. The judge in meaning/ tests these warnings.
+        usual += UNUSABLE
         found = warning_texts(result, without=usual)
         assert [warns in text for text in found] == [True] * bool(warns), found
         return result

@@ -14,7 +14,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import older
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_codes
 
 _SIMPLE = re.compile(r"(l[sr]p?-add|lsp-set-(type|addresses|options)) [^{@]*")
 
@@ -51,8 +51,7 @@ class Bench:
     def export(self) -> dict[str, Any]:
         """Export the database, which may have rows that the modules would refuse to create."""
         result = self.module("topology_info", {}, warnings=True)
-        for text in warning_texts(result):
-            assert "the export cannot recreate this row" in text
+        assert set(warning_codes(result)) <= {"export_not_recreatable"}
         return dict(result["document"])
 
     def refused(

@@ -210,7 +210,7 @@ def test_hosts_outside_the_groups(directory):
 
     assert FAILED not in outputs["client"]
     assert "northbound=True" in outputs["client"]
-    assert "h1 is in no OVN group" in outputs["client"]
+    assert "h1: is in no OVN group" in outputs["client"]
     assert "The chassis was not changed" in outputs["chassis"]
     assert "No certificate was changed" in outputs["together"]
     for name in ("chassis", "together"):

@@ -9,7 +9,7 @@ import random
 from collections import Counter
 from typing import Any
 
-from ansible_collections.northbound.ovn.tests.support.network_databases import DUAL_UPLINK
+from ansible_collections.northbound.ovn.tests.support.network_databases import DUAL_UPLINK, UNUSABLE
 from ansible_collections.northbound.ovn.tests.support.runner import REMOVALS, run_module, warning_codes
 
 STEPS = 25
@@ -80,7 +80,11 @@ def live(remotes: dict[str, Any], name: str, seed: int) -> tuple[dict[str, Any],
     for step in range(STEPS):
         renamed = change(network, chance, f"{name}{step}")
         result = run_module("network", {**remotes, **network}, warnings=True)
-        codes = set(warning_codes(result)) - {*REMOVALS, "load_balancer_not_allowed"}  # true of random backends
+        codes = set(warning_codes(result)) - {
+            *REMOVALS,
+            *UNUSABLE,
+            "load_balancer_not_allowed",
+        }  # true of random backends
         assert not codes or (step == 0 and codes == {"physical_network_shared"}), result["diagnostics"]
         after = flat(result["addresses"])
         for (kind, entry), words in after.items():

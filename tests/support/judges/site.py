@@ -49,7 +49,7 @@ def _update(table: str, row: Row, *where: Any) -> Row:
     return {"op": "update", "table": table, "where": list(where), "row": row}
 
 
-def _register(site: Site, name: str, number: int, networks: Sequence[str]) -> None:
+def register_chassis(site: Site, name: str, number: int, networks: Sequence[str]) -> None:
     config = dict.fromkeys(_FEATURES.split(), "true")
     config |= (
         {"is-remote": "true"}
@@ -86,7 +86,7 @@ def running_site(
             )
             networks = sorted({port["options"]["network_name"] for port in ports if port.get("type") == "localnet"})
             for number, name in enumerate(sorted({*homes.values()}), 1):
-                _register(site, name, number, networks)
+                register_chassis(site, name, number, networks)
             run_module("topology", {"remotes": site.nb.remotes, "document": document}, warnings=True)
             site.settle()
             parents = {

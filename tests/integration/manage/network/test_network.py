@@ -73,7 +73,8 @@ def test_rollback_restores_addresses(site: Networks, directory: Path) -> None:
                 "db-1": {"subnet": "db", "groups": ["db"], "floating_ip": "auto"},
             },
             **backup,
-        )
+        ),
+        warns="does not let web-1 connect to the floating IP",
     )
     site.topology(owner="shop", undo=True, **backup)
     assert not site.apply(shop())["changed"]

@@ -93,7 +93,7 @@ def test_either_side_comes_first_and_goes_alone(site: Networks, sides: tuple[Opt
         assert of_peers(site) == LINKED
     for side in sides:
         assert not site.apply(side)["changed"]
-    site.apply({**store(), "state": "absent"}, warns='"store_sg_web" is still used')
+    site.apply({**store(), "state": "absent"}, warns='"store_sg_web": is still used')
     site.apply({**crm(), "state": "absent"})
     assert not site.tables()
 

@@ -119,7 +119,9 @@ def test_missing_row(bench: Bench, entity: Entity, place: str, table: str, name:
     assert bench.db.stamp() == stamp
     build(bench.db)
     done = bench.module(module, arguments)
-    assert {**done, "uuid": None} == {key: value for key, value in predicted.items() if key != "warnings"}
+    assert {**done, "uuid": None} == {
+        key: value for key, value in predicted.items() if key not in ("warnings", "diagnostics")
+    }
 
 
 @pytest.mark.parametrize(("entity", "place", "table", "name", "value"), REFERENCES)
