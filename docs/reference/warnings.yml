@@ -96,6 +96,7 @@
     unowned_rows_kept: The owner's rows contain rows without an owner.
 - title: Networks
   codes:
+    address_means_subnet: A rule has a host address with a prefix length, which stands for the whole subnet.
     addresses_not_routed_by_host: A host with a routed uplink does not route some of the network's addresses.
     dhcp_server_filtered: The security groups of a DHCP server may block its leases.
     dns_name_taken: A load balancer has the name of a workload.
@@ -104,10 +105,12 @@
     dns_server_not_set: Guests reach the internet, but have no DNS server.
     dns_without_edns: This OVN release does not answer DNS queries with EDNS.
     exception_without_effect: An `except` entry does not have the intended effect.
+    floating_ip_hides_routed_address: External clients cannot use the routed address of a workload with a floating IP.
     gateway_lacks_physical_network: A gateway chassis lacks the physical network of its uplink.
     gateways_fail_together: With only two chassis, an uplink stops if either one fails.
     groups_allow_nothing: The security groups of a workload only drop or reject.
     key_without_value: A key has no value, so its default applies.
+    listener_unusable: The rules let no client use a load balancer or forward.
     load_balancer_not_allowed: A rule does not allow the load balancer or forward that it seems to allow.
     network_loss: A change removes workloads, addresses or protections.
     physical_network_shared: Subnets of several networks are in one VLAN.
@@ -119,6 +122,8 @@
     rule_misses_unknown_addresses: A rule names a guest that can use addresses which OVN does not know.
     rule_names_load_balancer_as_source: An ingress rule names a load balancer, which is never the source.
     rule_redundant: A group has the same rule for all addresses.
+    rule_unusable: An allow rule for groups, subnets or workloads lets none of them connect.
+    some_backends_blocked: A client reaches only some backends of a load balancer.
     unmatched_without_groups: "`unmatched` is set, but no workload has a security group."
 - title: Peers
   codes:

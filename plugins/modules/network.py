@@ -114,8 +114,8 @@ options:
       - "C(port): The name of the workload's logical switch port, which must be unique in the site. Default:
         C(port_prefix) followed by the workload's name."
       - "C(chassis): Restricts the workload to these chassis. Omit this key for a virtual machine that migrates."
-      - "C(port_security): Additional addresses that the workload may use, such as a VRRP address. C(false) permits all
-        MAC and IP addresses. Default: C(true)."
+      - "C(port_security): Additional addresses that the workload may use, such as a VRRP address. C(10.1.0.100/24) is
+        one address, and C(10.1.0.0/24) a subnet. C(false) permits all MAC and IP addresses. Default: C(true)."
       - "C(on_demand): Whether the workload runs only occasionally. If C(true), the C(health) playbook does not report
         its port as unused. Default: C(false)."
       - "C(was): The workload's previous name. Set this key to keep the addresses when you rename a workload."

@@ -34,6 +34,7 @@ from .allocation.chassis import ChassisNetworks, gateways_for, tunnel_mtu
 from .allocation.foreign_rows import ForeignRows, PhysicalSwitch
 from .allocation.peer_links import Peering, read_peering
 from .allocation.subnet_identity import keep_health_check_sources, renamed_switches, with_earlier_gateways
+from .checks.addresses import hidden_routed_addresses, taken_shared_addresses
 from .checks.external_dhcp import filtered_server_warnings, unknown_address_warnings
 from .checks.listeners import listener_warnings
 from .checks.prune_limit import prune_limit
@@ -207,6 +208,8 @@ class _Attempt:
             yield from host_route_warnings(network, allocation, site, self.chassis)
         yield from filtered_server_warnings(network)
         yield from unknown_address_warnings(network)
+        yield from taken_shared_addresses(network, allocation)
+        yield from hidden_routed_addresses(network, allocation)
         yield from dns_name_warnings(network)
         yield from large_reply_warnings(network, allocation, site)
         yield from rule_warnings(network, allocation)

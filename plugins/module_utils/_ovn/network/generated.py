@@ -19,6 +19,7 @@ from .names import InternalGroup, RowNames
 DHCP_REQUESTS = "(udp.src == 68 && udp.dst == 67) || (udp.src == 546 && udp.dst == 547)"
 LINK_LOCAL_PACKETS = "ip6.src == fe80::/10 || ip6.dst == fe80::/10"
 GUARD_PRIORITY = 1000
+FLOATING_IP_REPLY_PRIORITY = GUARD_PRIORITY + 1
 CLOSED_SUBNET_PRIORITY = 1
 UNUSED_ADDRESS_PRIORITY = 1  # OVN's own flow that passes all packets has the priority 0
 

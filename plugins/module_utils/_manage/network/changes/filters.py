@@ -13,7 +13,7 @@ from typing import NamedTuple, Optional
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import subnet_of
 from ...._ovn.match.contents import addresses_in, constants_in, fields_in, parsed
-from ...._ovn.network.generated import AUDIT_PRIORITY, RouterFilter, router_filter_of
+from ...._ovn.network.generated import AUDIT_PRIORITY, FLOATING_IP_REPLY_PRIORITY, RouterFilter, router_filter_of
 from ...._ovn.network.names import InternalGroup
 from ...._ovn.network.records import BalancerRecord, PeerRecord, Topic
 from ...._ovn.network.rows import NetworkRow
@@ -106,7 +106,10 @@ FILTER_GROUPS = {
             GeneratedAcl((AUDIT_PRIORITY,), _TRACKS, "ip", _UNMATCHED),
             GeneratedAcl(_NEEDED, _ALLOWS, "nd nd_ra", REFUSALS),
             GeneratedAcl(
-                _NEEDED, _ALLOWS, "nd nd_rs udp.src udp.dst eth.bcast eth.dst address", _DHCP_SERVERS + REFUSALS
+                _NEEDED,
+                _ALLOWS,
+                "nd nd_rs udp.src udp.dst eth.bcast eth.dst tcp icmp address",
+                _DHCP_SERVERS + REFUSALS,
             ),
         ),
         joins_by=("groups",),
@@ -162,6 +165,8 @@ def causes_of_policy(network: StoredNetwork, policy: NetworkRow) -> Optional[Cau
     at_uplink = network.names.uplink_router_port in constants_in(match)
     if kind == (2, "allow") and all(field.endswith(".src") for field in fields):
         return _TRANSLATED
+    if kind == (FLOATING_IP_REPLY_PRIORITY, "allow") and match.startswith("ct.rpl && "):
+        return _TRANSLATED + _BALANCED + of_any(Topic.UPLINK, "address")
     if kind == (1, "drop") and at_uplink and fields - _SOURCES == {"outport"}:
         return _SUBNETS
     if router_filter_of(network.names, policy.values) is RouterFilter.UNUSED_ADDRESS:

@@ -12,14 +12,15 @@ from collections.abc import Iterator
 from typing import Optional
 
 from ...._base.address_ranges import AddressRanges
+from ...._base.addresses import version_of_text
 from ...._base.diagnostic import Diagnostic
 from ...._base.errors import few
 from ...._ovn.network.rule_marks import any_rule_of, record_of
 from ...._ovn.network.rule_records import RuleRecord
 from ...._ovn.network.stored import StoredNetwork
 from ...security_groups.security_groups import acl_of
-from ..allocation.allocate import Allocation
-from ..definition.model import DesiredNetwork, Rule
+from ..allocation.allocate import UPLINK, Allocation
+from ..definition.model import DesiredNetwork, Rule, Workload
 from ..generate.rule_addresses import RuleAddresses
 from .narrowed_deny_rules import covers_traffic
 
@@ -28,6 +29,7 @@ def alias_warnings(network: DesiredNetwork, allocation: Allocation, stored: Stor
     """Warn once, when the rule or the alias is new, since many rules are only meant for the inside address."""
     addresses = RuleAddresses(network, allocation)
     for rule in network.all_rules():
+        yield from _translated_senders(network, allocation, addresses, stored, rule)
         aliases = _aliases(network, allocation, addresses, rule)
         if aliases and _is_stored(network, stored, rule):
             aliases = {address: name for address, name in aliases.items() if not _has_alias(stored, name, address)}
@@ -43,6 +45,37 @@ def alias_warnings(network: DesiredNetwork, allocation: Allocation, stored: Stor
                 f"does not cover the floating IP or shared address {few(missed)}",
                 f"if connections use such an address, add it to the rule's `{key}` list",
             )
+
+
+def _translated_senders(
+    network: DesiredNetwork, allocation: Allocation, addresses: RuleAddresses, stored: StoredNetwork, rule: Rule
+) -> Iterator[Diagnostic]:
+    """Warn if the senders that an ingress rule names reach a member's floating IP from the router's address."""
+    if not rule.is_ingress or rule.is_refusal or rule.remote is None:
+        return
+    is_stored = _is_stored(network, stored, rule)
+    senders = addresses.workloads_in(rule.remote)
+    for router in allocation.addresses.get(UPLINK, ()):
+        version = version_of_text(router)
+        floating: list[str] = []
+        for member in network.members(rule.group):
+            floating += allocation.addresses.get(("floating_ips", member.name), ())
+        floating = [address for address in floating if version_of_text(address) == version]
+        if is_stored:
+            floating = [address for address in floating if address not in stored.floating_ips]
+        translated = [sender.name for sender in senders if _uses_snat(sender, version)]
+        if floating and translated and _closed(network, addresses, rule).has(router):
+            yield Diagnostic(
+                "rule_misses_alias",
+                f"{rule.key}.from",
+                f"does not let {few(translated)} connect to the floating IP {few(floating)}, where the source is the "
+                f"router's address {router}",
+                "connect to the inside address, or add the router's address, which all workloads behind SNAT share",
+            )
+
+
+def _uses_snat(sender: Workload, version: int) -> bool:
+    return version not in sender.floating and sender.subnet.outside.get(version, "none") != "none"
 
 
 def _aliases(network: DesiredNetwork, allocation: Allocation, addresses: RuleAddresses, rule: Rule) -> dict[str, str]:

@@ -9,8 +9,9 @@ Making these rules work would open connections in existing networks, or is impos
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from itertools import product
+from itertools import chain, product
 
 from ...._base.diagnostic import Diagnostic
 from ...security_groups.security_groups import traffic_of
@@ -22,30 +23,74 @@ from ..definition.values import PROTOCOLS
 from ..generate.excepted_listeners import leaking_ports
 from ..generate.listeners import EgressRule, Listener, Senders, own_listeners, peer_listeners, senders_of
 from ..generate.rule_addresses import RuleAddresses
+from .unusable import Usability
 
 
 def listener_warnings(
     network: DesiredNetwork, allocation: Allocation, links: Mapping[str, PeerLink]
 ) -> list[Diagnostic]:
-    """Return the warnings about the network's own listeners, and those of its peers."""
-    listeners = [listener for listener in own_listeners(network, allocation) if listener.backends]
+    """Return the warnings about the network's own listeners and those of its peers, and about unusable rules.
+
+    The specific advice has the better remedies, so a general warning only appears where there is none.
+    """
+    own = [listener for listener in own_listeners(network, allocation) if listener.backends]
+    listeners = list(own)
     for name, link in links.items():
         if link.other_side:
             listeners += peer_listeners(network.peers[name], link.other_side)
-    if not listeners:
-        return []
+    advice = _advice(network, allocation, listeners)
+    warnings = list(dict.fromkeys(chain.from_iterable(advice.values())))
+    if not network.rules:
+        return warnings
 
-    warnings: list[Diagnostic] = []
+    usability = Usability(network, allocation)
+    balancers = {(balancer.key, balancer.protocol): balancer for balancer in network.balancers}
+    explained = {key for key, found in advice.items() if found}
+    unusable_rules = list(usability.rule_warnings(explained=_rules_behind(network, explained, warnings)))
+    warned = {warning.object for warning in unusable_rules}
+    for listener in own:
+        balancer = balancers[listener.key, listener.protocol]
+        if listener.key not in explained and warned.isdisjoint(_ingress_rules(network, balancer)):
+            warnings += usability.listener_warnings(balancer, listener)
+    return warnings + unusable_rules
+
+
+def _advice(network: DesiredNetwork, allocation: Allocation, listeners: list[Listener]) -> dict[str, list[Diagnostic]]:
+    """Return the warnings about particular slips, by the key of the listener."""
+    advice: dict[str, list[Diagnostic]] = defaultdict(list)
+    if not listeners:
+        return advice
     for senders, listener in product(senders_of(network, RuleAddresses(network, allocation)), listeners):
         if senders.subnet.name in listener.clients:
-            warnings += _stays_closed(network, senders, listener)
-            warnings += _stays_denied(network, senders, listener)
-            warnings += _stays_open(senders, listener)
-    for rule, balancer in product(network.all_rules(), network.balancers):
-        warnings += _is_never_the_source(rule, balancer, allocation)
+            advice[listener.key] += _stays_closed(network, senders, listener)
+            advice[listener.key] += _stays_denied(network, senders, listener)
+            advice[listener.key] += _stays_open(senders, listener)
     for balancer in network.balancers:
-        warnings += _closed_backends(network, balancer)
-    return list(dict.fromkeys(warnings))
+        for rule in network.all_rules():
+            advice[balancer.key] += _is_never_the_source(rule, balancer, allocation)
+        advice[balancer.key] += _closed_backends(network, balancer)
+    return advice
+
+
+def _rules_behind(network: DesiredNetwork, listeners: set[str], warnings: list[Diagnostic]) -> set[str]:
+    """Return the keys of the rules that some warnings name, and of those that admit the clients of some listeners."""
+    keys = {warning.object for warning in warnings}
+    for balancer in network.balancers:
+        if balancer.key in listeners:
+            keys |= _ingress_rules(network, balancer)
+    return keys
+
+
+def _ingress_rules(network: DesiredNetwork, balancer: Balancer) -> set[str]:
+    """Return the keys of the backends' ingress rules for the ports of a load balancer."""
+    groups = {group for backend in balancer.backends for group in backend.groups}
+    keys = set()
+    for rule in network.all_rules():
+        if rule.group in groups and rule.is_ingress:
+            traffic = traffic_of(rule.options, rule.group)
+            if any(traffic.covers(balancer.protocol, port) for port in balancer.ports.values()):
+                keys.add(rule.key)
+    return keys
 
 
 def _stays_closed(network: DesiredNetwork, senders: Senders, listener: Listener) -> Iterator[Diagnostic]:

@@ -363,9 +363,14 @@ class NetworkComparison:
             for (version, cidr), earlier in product(subnet.cidrs.items(), stored.cidr):
                 if version_of_text(earlier) == version:
                     old = _reach(stored.isolated, self.stored.outside(earlier))
-                    new = _reach(subnet.isolated, subnet.outside[version])
+                    new = _reach(subnet.isolated, self._outside(subnet, version))
                     if old is not new and (keeps_uplink or old is Reach.ISOLATED):
                         yield f"{cidr.text} of {name}", old, new
+
+    def _outside(self, subnet: Subnet, version: int) -> str:
+        """Return a subnet's way to the outside, which needs an uplink with this IP version."""
+        uplink = self.network.uplink
+        return "none" if uplink and version not in uplink.cidrs else subnet.outside[version]
 
     def _moved_subnets(self) -> Iterator[str]:
         for name, old in self._earlier_names.items():

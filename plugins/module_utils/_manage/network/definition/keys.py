@@ -206,7 +206,8 @@ class WorkloadKeys(Section):
     )
     port_security = Key(
         in_context("Boolean, addresses or CIDRs", BOOLEAN.schema, CIDRS.schema),
-        "Additional addresses that the workload may use, such as a VRRP address. `false` permits all MAC and IP "
+        "Additional addresses that the workload may use, such as a VRRP address. "
+        "`10.1.0.100/24` is one address, and `10.1.0.0/24` a subnet. `false` permits all MAC and IP "
         "addresses.",
         "[10.1.0.100]",
         default=True,

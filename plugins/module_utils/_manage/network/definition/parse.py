@@ -6,7 +6,7 @@
 A key takes four steps on its way to the database:
 
 1. `keys` declares it.
-2. An `OptionReader` reads it: here at the top level, in `links` for the uplink and the subnets, in `workloads` for
+2. An `OptionReader` reads it: here at the top level, in `subnets` also for the uplink, in `workloads` for
    workloads and load balancers, and in `rules` and `peers`.
 3. Its value is a field of a class in `model`.
 4. `compile` turns this field into columns of rows.

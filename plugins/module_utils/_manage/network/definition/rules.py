@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field
+from ipaddress import ip_address
 from typing import Any, NamedTuple, Optional
 
 from ...._base.diagnostic import Diagnostic
@@ -81,7 +82,7 @@ def _rule(
     remote = None
     for key in written.keys() & {"from", "to"}:
         needs_addresses = action != "allow" or excepted is not None
-        remote = mistakes.attempt(_RemoteReader(names, place.of(key), needs_addresses).read, written[key])
+        remote = mistakes.attempt(_RemoteReader(names, place.of(key), needs_addresses, mistakes).read, written[key])
         # the filter must see the key, to compare it with the direction
         for_filter[key] = remote.plain if remote and remote.is_plain else ["0.0.0.0/0", "::/0"]
     check_rule(for_filter, port_groups, place, mistakes, RuleKeys.by_name)
@@ -104,7 +105,9 @@ def _excepted(
         )
     if not listed(written.get("except")):
         return None
-    excepted = mistakes.attempt(_RemoteReader(names, key, needs_addresses=True).read, written["except"])
+    excepted = mistakes.attempt(
+        _RemoteReader(names, key, needs_addresses=True, mistakes=mistakes).read, written["except"]
+    )
     if excepted and excepted.peer_groups:
         mistakes.errors.append(_unknown_addresses(f"a group of {excepted.peer_groups[0].peer}", key))
     return excepted
@@ -129,6 +132,7 @@ class _RemoteReader:
     names: RuleNames
     place: str
     needs_addresses: bool
+    mistakes: OptionMistakes
     _plain: list[Any] = field(default_factory=list)
     _workloads: list[str] = field(default_factory=list)
     _peer_groups: list[PeerGroup] = field(default_factory=list)
@@ -170,6 +174,11 @@ class _RemoteReader:
             problem = f"{excerpt(word)} must be {_WORDS}"
             raise InvalidPolicy(problem, option=self.place, remedy=self._remedy_for(str(word))) from None
         self._plain.append(str(parsed))
+        address = str(word).partition("/")[0]
+        if ip_address(address) != parsed.network_address:
+            message = f"{word} stands for the whole subnet {parsed}"
+            remedy = f"write {address} for this host alone, or {parsed} for the subnet"
+            self.mistakes.warnings.append(Diagnostic("address_means_subnet", self.place, message, remedy))
 
     def _remedy_for(self, word: str) -> Optional[str]:
         """Return how to write a name that stands alone."""

@@ -225,7 +225,9 @@ def _permitted(given: Any, place: str) -> Optional[list[str]]:
             raise InvalidPolicy(
                 f"{excerpt(value)} must be false, or further IP addresses or subnets of the workload", option=place
             )
-        permitted.append(cidr.text if "/" in value else text_of(cidr.first))
+        address = values.address(value, place)
+        is_subnet = "/" in value and address == cidr.first  # as in OVN, 10.1.0.100/24 is one address
+        permitted.append(cidr.text if is_subnet else text_of(address))
     return permitted
 
 

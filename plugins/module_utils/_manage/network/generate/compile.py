@@ -3,9 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Turn a network and its addresses into a document. Pure.
 
-This file has the switches, ports and routers. It calls `balancers`, `dhcp`, `dns`, `filters`, `peer_rows` and
-`policies` for the other rows. Each row is added with the key of the options that it is made from, by which messages
-then name it.
+This file has the switches, ports and routers. The other files of this package add the other rows. Each row is added
+with the key of the options that it is made from, by which messages then name it.
 """
 
 from __future__ import annotations
@@ -37,7 +36,7 @@ from .peer_snat import addresses_of_peers
 from .peers import add_peers
 from .port_groups import add_filters
 from .rate_limits import add_rate_limits
-from .router_policies import add_anti_spoofing, policies
+from .router_policies import add_anti_spoofing, floating_addresses, policies
 
 _ROUTER_OPTIONS = {
     "mac_binding_age_threshold": "300",
@@ -309,7 +308,7 @@ def _add_uplink(
     router["static_routes"] = [_default_route(gateway, port["name"]) for gateway in uplink.gateways.values()]
     router["nat"] = list(_floating_ips(rows, network, allocation))
     for version, address in zip(uplink.cidrs, addresses):
-        router["nat"] += _snat(rows, network, site, address, _floating_addresses(network, allocation, version))
+        router["nat"] += _snat(rows, network, site, address, floating_addresses(network, allocation, version))
 
 
 def _physical_switch(physical: PhysicalSwitch, peer: Row) -> Row:
@@ -336,14 +335,6 @@ def _floating_ips(rows: SourcedDocument, network: DesiredNetwork, allocation: Al
             inside = dict(zip(workload.subnet.cidrs, allocation.addresses["workloads", name]))
             rule = {"type": "dnat_and_snat", "external_ip": outside, "logical_ip": inside[version]}
             yield rows.of(f"workloads.{name}.floating_ip", rule)
-
-
-def _floating_addresses(network: DesiredNetwork, allocation: Allocation, version: int) -> list[str]:
-    addresses = []
-    for name, workload in network.workloads.items():
-        if version in workload.floating:
-            addresses.append(allocation.addresses["floating_ips", name][workload.floating.index(version)])
-    return addresses
 
 
 def _snat(

@@ -191,7 +191,9 @@ def _needed(network: DesiredNetwork) -> str:
         targets.append(one_of("ip4.dst", servers))
     dhcpv4 = f"(udp.src == 68 && udp.dst == 67 && {any_of(targets)})"
     dhcpv6 = "(udp.src == 546 && udp.dst == 547 && ip6.dst == ff02::1:2)"
-    return any_of(["nd", "nd_rs", dhcpv4, dhcpv6, f"eth.dst == {MONITOR}"])
+    # OVN consumes only TCP and ICMP at this address, and would flood other packets to a physical network.
+    health_checks = f"(eth.dst == {MONITOR} && (tcp || icmp))"
+    return any_of(["nd", "nd_rs", dhcpv4, dhcpv6, health_checks])
 
 
 def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork, allowed: list[Traffic]) -> None:

@@ -13,6 +13,7 @@ from ...._base.addresses import SubnetRange, version_of, version_of_text
 from ...._ovn.network.generated import (
     CLOSED_SUBNET_PRIORITY,
     DHCP_REQUESTS,
+    FLOATING_IP_REPLY_PRIORITY,
     GUARD_PRIORITY,
     LINK_LOCAL_PACKETS,
     UNUSED_ADDRESS_PRIORITY,
@@ -20,7 +21,7 @@ from ...._ovn.network.generated import (
 from ...._ovn.routes import Route, RouterRows, behind, gateway_ports, routes_of, without
 from ...._ovn.values import listed
 from ...security_groups.text import Row, one_of
-from ..allocation.allocate import Allocation
+from ..allocation.allocate import UPLINK, Allocation
 from ..definition.model import DesiredNetwork, Peer, Uplink, Workload
 from ..definition.raw_rows import raw_routes
 from .acls import among
@@ -39,9 +40,24 @@ def policies(network: DesiredNetwork, allocation: Allocation) -> Iterator[Row]:
     if network.uplink:
         for version in (4, 6):
             yield from _closed_subnets(network, allocation, version)
+            yield from _replies_of_floating_ips(network, allocation, version)
         yield from _unused_addresses(network, network.uplink)
     for peer in network.peers.values():
         yield from _link_filter(network, allocation, peer)
+
+
+def _replies_of_floating_ips(network: DesiredNetwork, allocation: Allocation, version: int) -> Iterator[Row]:
+    """Let the replies of floating IPs to workloads behind SNAT pass the anti-spoofing filter.
+
+    With a listener at the router's address, the gateway chassis translates the source of such a reply before the
+    policies, instead of after them. The reply then seems to be forged if its sender runs on that chassis.
+    """
+    listening = [balancer for balancer in network.balancers if balancer.link is None and version in balancer.versions]
+    floating = floating_addresses(network, allocation, version)
+    if listening and floating:
+        router = [address for address in allocation.addresses[UPLINK] if version_of_text(address) == version]
+        terms = ("ct.rpl", one_of(f"ip{version}.src", floating), one_of(f"ip{version}.dst", router))
+        yield _policy(FLOATING_IP_REPLY_PRIORITY, "allow", *terms)
 
 
 def _unused_addresses(network: DesiredNetwork, uplink: Uplink) -> Iterator[Row]:
@@ -194,3 +210,12 @@ def _addresses_in(subnets: set[str], workloads: list[Workload], allocation: Allo
         if workload.subnet.name in subnets:
             addresses += allocation.addresses["workloads", workload.name]
     return [address for address in addresses if version_of_text(address) == version]
+
+
+def floating_addresses(network: DesiredNetwork, allocation: Allocation, version: int) -> list[str]:
+    """Return the floating IPs of one IP version."""
+    addresses = []
+    for name, workload in network.workloads.items():
+        if version in workload.floating:
+            addresses.append(allocation.addresses["floating_ips", name][workload.floating.index(version)])
+    return addresses

@@ -1,0 +1,317 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warn about listeners and rules that nobody can use, whatever the reason. Pure.
+
+These checks only look at the rules of both ends. In doubt they assume that a connection works, and stay silent.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from functools import cached_property
+from typing import NamedTuple
+
+from ...._base.address_ranges import AddressRanges
+from ...._base.addresses import version_of_text
+from ...._base.diagnostic import Diagnostic
+from ...._base.errors import few
+from ...._ovn.network.rule_marks import record_of
+from ...._ovn.network.rule_records import EndKind
+from ...security_groups.security_groups import traffic_of
+from ...security_groups.tracking import Traffic
+from ..allocation.allocate import UPLINK, Allocation
+from ..definition.model import Balancer, DesiredNetwork, Rule, Subnet, Workload
+from ..definition.phrases import ports_text
+from ..generate.destinations import behind_router, inside_subnets
+from ..generate.listeners import EgressRule, Listener
+from ..generate.rule_addresses import RuleAddresses
+
+_ANYWHERE = AddressRanges.of_versions([4, 6])
+_OWN_ENDS = (EndKind.GROUP, EndKind.SUBNET, EndKind.WORKLOAD)
+Groups = tuple[str, ...]
+
+
+class _Cohort(NamedTuple):
+    """The workloads of one subnet that have the same security groups, and their addresses."""
+
+    subnet: Subnet
+    groups: Groups
+    workloads: list[Workload]
+    addresses: AddressRanges
+
+
+class _ResolvedRule(NamedTuple):
+    """A rule with its packets, and the addresses at its other end.
+
+    :param named: all addresses if others decide some of them, as for an address set.
+    """
+
+    rule: Rule
+    traffic: Traffic
+    named: AddressRanges
+
+
+class Usability:
+    """Answers who can use the listeners and rules of one network."""
+
+    def __init__(self, network: DesiredNetwork, allocation: Allocation) -> None:
+        self._network = network
+        self._allocation = allocation
+        self._addresses = RuleAddresses(network, allocation)
+        self._rules = {group: [*map(self._resolve, rules)] for group, rules in network.rules.items()}
+
+    def _resolve(self, rule: Rule) -> _ResolvedRule:
+        is_open_ended = rule.has_address_set or rule.peer_groups
+        named = self._addresses.possible_for(rule) if is_open_ended else self._addresses.named_by(rule)
+        return _ResolvedRule(rule, traffic_of(rule.options, rule.group), named)
+
+    @cached_property
+    def _cohorts(self) -> list[_Cohort]:
+        alike: dict[tuple[str, Groups], list[Workload]] = {}
+        for workload in self._network.workloads.values():
+            alike.setdefault((workload.subnet.name, tuple(workload.groups)), []).append(workload)
+        return [
+            _Cohort(workloads[0].subnet, groups, workloads, self._addresses.of_workloads(workloads))
+            for (_subnet, groups), workloads in alike.items()
+        ]
+
+    @cached_property
+    def _further_senders(self) -> AddressRanges:
+        """The addresses of peers, of routes, and in `port_security`. Nothing tells whether they are in use."""
+        permitted = [word for workload in self._network.workloads.values() for word in workload.permitted or ()]
+        return behind_router(self._network) | AddressRanges.of_texts(permitted)
+
+    def _rules_of(self, groups: Groups, is_ingress: bool) -> list[_ResolvedRule]:
+        return [rule for group in groups for rule in self._rules[group] if rule.traffic.incoming is is_ingress]
+
+    def _needs_rules(self, groups: Groups) -> bool:
+        return bool(groups) and not self._network.unmatched.is_audit
+
+    # Listeners
+
+    def listener_warnings(self, balancer: Balancer, listener: Listener) -> Iterator[Diagnostic]:
+        """Warn about ports that no client can use, and about clients that reach only some of the backends."""
+        unusable = []
+        partial: dict[tuple[str, ...], list[str]] = {}  # the blocked backends, by the addresses of the clients
+        for ports in self._alike_ports(listener):
+            reached = self._clients_by_backend(balancer, listener, ports[0])
+            anyone = AddressRanges()
+            for clients in reached.values():
+                anyone |= clients
+            if not anyone and not self._waits_for_members(balancer, listener, ports[0]):
+                unusable += ports
+            for backend, clients in reached.items():
+                if blocked := anyone - clients - listener.backends:
+                    partial.setdefault(tuple(blocked.texts()), []).append(backend)
+
+        if unusable:
+            yield Diagnostic(
+                "listener_unusable",
+                listener.key,
+                f"no client can use {listener.protocol} {ports_text(sorted(unusable))} at {listener.address}",
+                "let an ingress rule of the backends allow the clients and the backend port, "
+                "and an egress rule of the clients allow the backends",
+            )
+        for addresses, backends in partial.items():
+            names = self._names_of(AddressRanges.of_texts(addresses))
+            yield Diagnostic(
+                "some_backends_blocked",
+                listener.key,
+                f"the rules keep {names} from {few(sorted(set(backends)))}, but not from the other backends, "
+                "so some connections fail",
+                "allow the same clients for all backends",
+            )
+
+    def _alike_ports(self, listener: Listener) -> list[list[int]]:
+        """Group the ports of a listener that no rule tells apart."""
+        traffics = [rule.traffic for rules in self._rules.values() for rule in rules if rule.traffic.ports]
+        alike: dict[tuple[bool, ...], list[int]] = {}
+        for outer, inner in listener.ports.items():
+            covered = tuple(traffic.covers(listener.protocol, port) for traffic in traffics for port in (outer, inner))
+            alike.setdefault(covered, []).append(outer)
+        return list(alike.values())
+
+    def _clients_by_backend(self, balancer: Balancer, listener: Listener, port: int) -> dict[str, AddressRanges]:
+        """Return the addresses of the clients that reach each backend through one port."""
+        version = version_of_text(listener.address)
+        others = self._other_clients(balancer, version)
+        senders: dict[tuple[str, ...], AddressRanges] = {}  # by the backends that their rules allow
+        for cohort in self._cohorts:
+            if cohort.subnet.name in listener.clients and not cohort.subnet.segment:
+                allowed = tuple(self._allowed_backends(cohort.groups, listener, port).texts())
+                senders[allowed] = senders.get(allowed, AddressRanges()) | cohort.addresses.of_version(version)
+        targets = [AddressRanges.of_texts(allowed) for allowed in senders]
+        is_public = not isinstance(balancer.link, Subnet)
+
+        clients_of_kind: dict[tuple[Groups, tuple[bool, ...]], AddressRanges] = {}
+        reached = {}
+        for backend in balancer.backends:
+            is_allowed = tuple(self._addresses.is_among(backend, version, allowed) for allowed in targets)
+            kind = tuple(backend.groups), is_allowed
+            if kind not in clients_of_kind:
+                clients = others
+                for addresses, may_send in zip(senders.values(), is_allowed):
+                    if may_send:
+                        clients |= addresses
+                if is_public:  # it is not there for its own backends
+                    clients -= listener.backends
+                admitted = self._admitted(tuple(backend.groups), listener.protocol, listener.ports[port])
+                clients_of_kind[kind] = clients & admitted
+            reached[backend.name] = clients_of_kind[kind]
+        return reached
+
+    def _other_clients(self, balancer: Balancer, version: int) -> AddressRanges:
+        """Return the possible clients of a listener whose egress rules are not this network's."""
+        clients = self._further_senders
+        link = balancer.link
+        if not isinstance(link, Subnet) or link.segment or link.outside.get(version) == "routed":
+            clients |= _ANYWHERE - inside_subnets(self._network)
+        return clients.of_version(version)
+
+    def _allowed_backends(self, groups: Groups, listener: Listener, port: int) -> AddressRanges:
+        allowed = AddressRanges() if self._needs_rules(groups) else listener.backends
+        for resolved in self._rules_of(groups, is_ingress=False):
+            egress = self._egress_rules[resolved.rule.key]
+            if egress.rule.is_refusal and port in egress.ports_of(listener):
+                return AddressRanges()
+            if (
+                not egress.rule.is_refusal
+                and not egress.excepts(listener)
+                and port in egress.ports_by_backends(listener)
+            ):
+                allowed |= egress.backends_of(listener)
+        return allowed
+
+    @cached_property
+    def _egress_rules(self) -> Mapping[str, EgressRule]:
+        return {
+            rule.key: EgressRule(rule, self._addresses) for rule in self._network.all_rules() if not rule.is_ingress
+        }
+
+    def _admitted(self, groups: Groups, protocol: str, port: int) -> AddressRanges:
+        """Return the sources that the ingress rules of some groups let through."""
+        allowed = AddressRanges() if self._needs_rules(groups) else _ANYWHERE
+        denied = AddressRanges()
+        for rule, traffic, named in self._rules_of(groups, is_ingress=True):
+            if traffic.covers(protocol, port) and rule.is_refusal:
+                denied |= named
+            elif traffic.covers(protocol, port):
+                allowed |= named
+        return allowed - denied
+
+    def _waits_for_members(self, balancer: Balancer, listener: Listener, port: int) -> bool:
+        """Whether an internal listener may be meant for workloads that the network does not have yet."""
+        if not isinstance(balancer.link, Subnet):
+            return False
+        if len(balancer.backends) == len(self._network.workloads):
+            return True
+        groups = tuple({group for backend in balancer.backends for group in backend.groups})
+        for rule, traffic, _named in self._rules_of(groups, is_ingress=True):
+            if traffic.covers(listener.protocol, listener.ports[port]) and self._names_something_empty(rule):
+                return True
+        empty = [(group,) for group in self._rules if not self._network.members(group)]
+        return any(self._allowed_backends(groups, listener, port) for groups in empty)
+
+    def _names_of(self, clients: AddressRanges) -> str:
+        names = []
+        for workload in self._network.workloads.values():
+            if any(map(clients.has, self._allocation.addresses["workloads", workload.name])):
+                names.append(workload.name)
+        return few(names) or "some external clients"
+
+    # Rules
+
+    def rule_warnings(self, explained: Collection[str]) -> Iterator[Diagnostic]:
+        """Warn about allow rules for the network's own workloads that the rules of the other end never answer.
+
+        :param explained: the keys of the rules that have a more specific warning.
+        """
+        for group, rules in self._rules.items():
+            members = [cohort for cohort in self._cohorts if group in cohort.groups]
+            for resolved in rules:
+                rule = resolved.rule
+                if not members or rule.key in explained or not self._names_only_workloads(rule):
+                    continue
+                others = [cohort for cohort in self._cohorts if cohort.addresses & resolved.named]
+                if not any(self._may_connect(resolved, member, other) for member in members for other in others):
+                    direction = "egress" if rule.is_ingress else "ingress"
+                    yield Diagnostic(
+                        "rule_unusable",
+                        rule.key,
+                        f"lets no workloads connect, because those in `{rule.remote_key}` have no {direction} rule "
+                        "for it, or a deny rule or an isolated subnet is in the way",
+                        f"add that {direction} rule, or remove this one",
+                    )
+
+    def _names_only_workloads(self, rule: Rule) -> bool:
+        if rule.is_refusal or rule.remote is None or rule.peer_groups or self._names_something_empty(rule):
+            return False
+        ends = record_of(rule.group, rule.written).ends
+        subnets = [self._network.subnets[end.name] for end in ends if end.kind is EndKind.SUBNET]
+        return all(end.kind in _OWN_ENDS for end in ends) and not any(subnet.segment for subnet in subnets)
+
+    def _names_something_empty(self, rule: Rule) -> bool:
+        for end in record_of(rule.group, rule.written).ends:
+            if end.kind is EndKind.GROUP and not any(end.name in cohort.groups for cohort in self._cohorts):
+                return True
+            if end.kind is EndKind.SUBNET and not any(end.name == cohort.subnet.name for cohort in self._cohorts):
+                return True
+        return False
+
+    def _may_connect(self, resolved: _ResolvedRule, member: _Cohort, other: _Cohort) -> bool:
+        """Whether a member of a rule's group and a workload that it names may have a connection that it allows."""
+        traffic = resolved.traffic
+        named = other.addresses & resolved.named
+        if member is other and len(member.workloads) == 1:
+            return True  # the rule is for the workloads that will join it
+        if member.subnet is not other.subnet and (member.subnet.isolated or other.subnet.isolated):
+            return False
+        if not named - self._denied(member.groups, traffic.incoming, traffic):
+            return False
+
+        seen = self._seen_as(member) - self._denied(other.groups, not traffic.incoming, traffic)
+        if not seen & member.addresses:
+            return False
+        if not self._needs_rules(other.groups):
+            return True
+        for answer in self._rules_of(other.groups, is_ingress=not traffic.incoming):
+            if not answer.rule.is_refusal and _overlap(answer.traffic, traffic) and answer.named & seen:
+                return True
+        return not traffic.tracked  # it may be meant for replies
+
+    def _seen_as(self, cohort: _Cohort) -> AddressRanges:
+        """Return all addresses under which the other end can see some workloads."""
+        further = [*self._allocation.addresses.get(UPLINK, ())]
+        for workload in cohort.workloads:
+            further += workload.permitted or ()
+            further += [route.text for route in workload.routes]
+            further += self._allocation.addresses.get(("floating_ips", workload.name), ())
+        return cohort.addresses | AddressRanges.of_texts(further)
+
+    def _denied(self, groups: Groups, is_ingress: bool, traffic: Traffic) -> AddressRanges:
+        """Return the addresses for which one deny rule stops all of some packets."""
+        denied = AddressRanges()
+        for rule, refused, named in self._rules_of(groups, is_ingress):
+            if rule.is_refusal and _contains(refused, traffic):
+                denied |= named
+        return denied
+
+
+def _overlap(one: Traffic, other: Traffic) -> bool:
+    protocols = {one.protocol.removesuffix("6"), other.protocol.removesuffix("6")} - {"any"}  # icmp includes icmp6
+    if len(protocols) > 1:
+        return False
+    if not one.ports or not other.ports:
+        return True
+    return any(first <= end and start <= last for first, last in one.ports for start, end in other.ports)
+
+
+def _contains(outer: Traffic, inner: Traffic) -> bool:
+    if outer.protocol == "any":
+        return True
+    if outer.protocol != inner.protocol or outer.protocol.startswith("icmp"):  # which can have a type
+        return False
+    if not outer.ports or not inner.ports:
+        return not outer.ports
+    return all(any(first <= start and end <= last for first, last in outer.ports) for start, end in inner.ports)
