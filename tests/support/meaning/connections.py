@@ -1,0 +1,74 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The connections that stand for all others in the networks of generator.py."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from ipaddress import ip_address
+from itertools import product
+from typing import NamedTuple
+
+from ansible_collections.northbound.ovn.tests.support.meaning.generator import PORTS
+from ansible_collections.northbound.ovn.tests.support.meaning.model import (
+    OTHER_ICMP,
+    Connection,
+    NotStated,
+    Outcome,
+    Site,
+)
+from ansible_collections.northbound.ovn.tests.support.meaning.network import (
+    Address,
+    Service,
+    Workload,
+)
+
+_HOSTS = [ip_address(host) for host in ("203.0.113.9", "192.168.7.7", "2001:db8:ffff::9", "fd77::7")]
+SAMPLE_SERVICES = [*(Service("tcp", port) for port in PORTS), Service("udp", 80), Service("icmp")]
+# One service for each set of rules that can match. The last protocol stands for all that no rule names.
+PORT_SERVICES = [Service(protocol, port) for protocol in ("tcp", "udp") for port in (*PORTS, 9, 81, *range(2000, 2006))]
+ALL_SERVICES = [*PORT_SERVICES, Service("icmp"), OTHER_ICMP, Service("gre")]
+
+
+class Arrival(NamedTuple):
+    """A request of one workload can arrive at another. The service is the one that the client connects to."""
+
+    sender: str
+    receiver: str
+    version: int
+    service: Service
+
+
+def sources_of(workload: Workload) -> list[Address]:
+    return [*workload.own.values(), *workload.shared, *(route[9] for route in workload.routes)]
+
+
+def all_connections(site: Site, services: list[Service]) -> Iterator[Connection]:
+    """Return the connections from each address to each address, for a few services."""
+    targets = [(host, service) for host in _HOSTS for service in services]
+    for workload in site.workloads:
+        targets += product([*sources_of(workload), *workload.floating.values()], services)
+    for network in site.networks.values():
+        targets += network.listeners
+    senders = [(None, host) for host in _HOSTS]
+    senders += [(workload, source) for workload in site.workloads for source in sources_of(workload)]
+    for (sender, source), (destination, service) in product(senders, targets):
+        if source.version == destination.version and not (sender and destination in sources_of(sender)):
+            yield Connection(sender, source, destination, service)
+
+
+def arrivals(site: Site, services: list[Service]) -> set[Arrival]:
+    """Return what can arrive between workloads, at any of their addresses."""
+    found = set()
+    for connection in all_connections(site, services):
+        if connection.sender is None:
+            continue
+        with suppress(NotStated):
+            for receiver, outcome in site.outcomes(connection).items():
+                if receiver and outcome is not Outcome.CLOSED:
+                    found.add(
+                        Arrival(connection.sender.name, receiver.name, connection.source.version, connection.service)
+                    )
+    return found
