@@ -402,6 +402,8 @@ def _no_path(ends: Ends, check: Check, receiver: End) -> Verdict:
                 "forward or load balancer leads to it for this protocol and port"
             )
             return Verdict(DROPPED, reason=reason)
+    if receiver.address and ends.internet.has_physical_networks and not ends.network.with_address(receiver.address):
+        return Verdict(UNKNOWN, reason="no port or router has this address, but a host in a physical network can")
     families = " or ".join(f"IPv{version}" for version in sorted(versions))
     return Verdict(DROPPED, reason=f"no uplink with an {families} address leads to it")
 

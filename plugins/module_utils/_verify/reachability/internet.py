@@ -14,9 +14,10 @@ from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
 from itertools import chain, islice, product
 from typing import NamedTuple, Optional, Union
 
-from ..._base.addresses import host, is_address, parse_entry, split_endpoint
+from ..._base.addresses import Ip, host, is_address, parse_entry, split_endpoint
 from ..._base.errors import InvalidValue
 from ..._base.ovsdb.client import Select
+from ..._ovn.graph.dhcp import ON_LINK
 from ..._ovn.graph.ports import SECURED, Address, Network, Row
 from ..._ovn.graph.routers import Router, Routers, localnet, reachable
 from ..._ovn.graph.walk import walk
@@ -185,8 +186,7 @@ class Internet:
         These are the addresses of its port security, one of each range there, and translated ones that no port has.
         """
         listed = {address.ip for address in self._network.addresses(port) if address.ip}
-        rules = map(parse_entry, self._security.get(port["logical_port"], ()))
-        permitted = [ip for rule in rules for ip in rule.ips]
+        permitted = self._permitted(port)
         routers = self._routers_of(port["datapath"])
         if not permitted and "unknown" in port["mac"]:
             subnets = _subnets_around(routers, listed)
@@ -230,12 +230,63 @@ class Internet:
         """Return the paths to an address, or to that of the load balancer with a uuid."""
         if balancer:
             return _through([router for router in self._routers if _has_balancer(router, balancer)], to)
-        paths = _through([router for router in self._routers if _answers_for(router, to.address)], to)
+        paths = _through(self.routers_with(to.address), to)
         if paths:
             return paths
-        for port in self._network.with_address(to.address):
+        owners = self.possible_owners(to.address)
+        for port in owners:
             paths += [path for path in self.paths_to_port(port, to) if path.to == to]
-        return paths or _through(self._routers, to)
+        if paths and any(to.address in self._named_addresses(port) for port in owners):
+            return paths
+        return paths + _through(self._routers, to)
+
+    def routers_with(self, address: str) -> list[Router]:
+        """Return the routers that have an address on a port, in a NAT rule or in a load balancer."""
+        return [router for router in self._routers if _answers_for(router, address)]
+
+    def possible_owners(self, address: str) -> list[Row]:
+        """Return the ports that list an address, and then those whose workloads may take it, as for VRRP."""
+        owners = self._network.with_address(address)
+        listing_switches = {port["datapath"] for port in owners}
+        for port in self._network.load():
+            if port["type"] == "" and port["datapath"] not in listing_switches and self._may_take(port, address):
+                owners.append(port)
+        return owners
+
+    def _permitted(self, port: Row) -> list[Ip]:
+        """Return the addresses and subnets in a port's port security."""
+        rules = map(parse_entry, self._security.get(port["logical_port"], ()))
+        return [ip for rule in rules for ip in rule.ips]
+
+    def _named_addresses(self, port: Row) -> set[Optional[str]]:
+        """Return the addresses of a port, and the single addresses in its port security."""
+        addresses = {address.ip for address in self._network.addresses(port)}
+        return addresses | {ip.address for ip in self._permitted(port) if not ip.is_subnet}
+
+    def _may_take(self, port: Row, address: str) -> bool:
+        """Return whether port security permits an address. A range counts only within the port's subnets."""
+        if address in self._named_addresses(port):
+            return True
+        permitted = self._permitted(port)
+        is_unrestricted = not permitted and "unknown" in port["mac"]
+        ranges = _parsed(ip.interface for ip in permitted if ip.is_subnet)
+        if not is_unrestricted and not _contains(ranges, address):
+            return False
+        subnets = self._subnets_of(port, ip_address(address).version)
+        return _contains(subnets, address) if subnets else port["datapath"] in self._routers.outside
+
+    def _subnets_of(self, port: Row, version: int) -> list[IpNetwork]:
+        """Return the subnets of a port, as far as its routers and DHCP options show them."""
+        routes = self._network.routes.get(port["logical_port"], {})
+        subnets = [subnet for subnet, hop in routes.items() if hop == ON_LINK]
+        for _router_port, addresses in self._network.routers(port["datapath"]):
+            subnets += [str(address.network) for address in addresses if not address.is_link_local]
+        return [subnet for subnet in _parsed(subnets) if subnet.version == version]
+
+    @property
+    def has_physical_networks(self) -> bool:
+        """Whether hosts outside OVN can send to a switch without passing a router of OVN."""
+        return bool(self._routers.outside)
 
     @cached_property
     def _routers(self) -> Routers:

@@ -18,7 +18,9 @@ from ...._base.ovsdb.client import Client, Select
 from ...._ovn.graph.ports import Network, Row, is_address
 from ...._ovn.graph.routers import Router, Routers, UplinkPort, is_distributed, is_gateway, localnet
 from ...._ovn.southbound.read import native_rows, where
+from ...._verify.reachability.internet import Internet
 from ...._verify.trace.causes import unannounced
+from ...._verify.trace.neighbors import STRANGER
 from ..ends.cluster_names import PUBLISH, ClusterObject
 from ..ends.errors import NoAddress, RouterDisabled, UnknownAddress
 from .address_owners import router_addresses
@@ -51,7 +53,7 @@ def enter(network: Network, to: str, name: str, source: Optional[str], gateway: 
     :raises Ambiguous: several physical networks are possible.
     """
     if is_address(to):
-        ports = network.with_address(to)
+        ports = network.with_address(to) or _sharing_port(network, to)
         address = to
     else:
         ports = [network.port(to, "to")]
@@ -59,6 +61,12 @@ def enter(network: Network, to: str, name: str, source: Optional[str], gateway: 
 
     search = _EntranceSearch(network, name, source, gateway)
     return search.without_router(address, ports) or search.through_routers(address, ports)
+
+
+def _sharing_port(network: Network, address: str) -> list[Row]:
+    """Return the first port that may take an address which no port lists, unless a router has that address."""
+    internet = Internet(network)
+    return [] if internet.routers_with(address) else internet.possible_owners(address)[:1]
 
 
 def _address_of(network: Network, port: Row, name: str, source: Optional[str]) -> str:
@@ -95,8 +103,7 @@ class _EntranceSearch:
         for port in ports:
             physical = localnet(self._network, port["datapath"])
             if physical and self._is_direct(port["datapath"]):
-                mac = next(listed.mac for listed in self._network.addresses(port) if listed.ip == address)
-                entrances[port["logical_port"]] = Entrance(physical["logical_port"], address, mac)
+                entrances[port["logical_port"]] = Entrance(physical["logical_port"], address, self._mac(port, address))
 
         if len(entrances) > 1:
             raise Ambiguous(
@@ -106,6 +113,14 @@ class _EntranceSearch:
                 object=self._name,
             )
         return next(iter(entrances.values()), None)
+
+    def _mac(self, port: Row, address: str) -> str:
+        """Return the MAC address that a port lists with an address, or else its first one."""
+        addresses = self._network.addresses(port)
+        for listed in addresses:
+            if listed.ip == address:
+                return listed.mac
+        return addresses[0].mac if addresses else STRANGER
 
     def _is_direct(self, switch: str) -> bool:
         """Return whether the sender reaches a switch with a physical network without a router of OVN.
