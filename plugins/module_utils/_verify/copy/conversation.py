@@ -17,7 +17,7 @@ from ..._base.packets.frames import UNKNOWN_MAC, Frame, group_mac, mac_bytes
 from ..._base.packets.message import Message, Phase, Said
 from ..._base.packets.services import dns_question
 from .flow_reports import Event, FlowReport, Group, end_of
-from .ip_stack import Host
+from .ip_stack import Host, PhysicalRouter
 
 _NUMBERS = count()  # connection tracking remembers the ports of earlier conversations
 _HANDSHAKES = ("tcp", "sctp", "dhcp", "dhcp6")
@@ -86,6 +86,7 @@ class ConversationResult:
     doubt: str = ""  # why the copy cannot tell
     is_rejected: bool = False
     was_sent: bool = True
+    is_forwarded: bool = False  # the request ended at a next hop, which would send it on
     end: list[FlowReport] = field(default_factory=list)  # where the last message was lost, as `end_of` returns it
     left: list[str] = field(default_factory=list)  # physical networks in which no host accepted the request
     # the load balancers and ECMP routes on the path, with their numbers of options
@@ -216,6 +217,7 @@ class _Conversation:
         self.number = _FIRST_PORT + next(_NUMBERS) % CLIENT_PORTS
         self._client = max(hosts, key=lambda host: _fitness(host, question), default=_NOBODY)
         self._server: Optional[Host] = None
+        self._is_at_next_hop = False
         self._is_closed = False  # the port of the server
         self._wrong_responder = ""  # replied instead of the destination
         self._message = _first(question, self._client, self.number)
@@ -266,6 +268,8 @@ class _Conversation:
             self.answer.arrived.append(port)
         self.answer.seen = {"source": message.source, "destination": message.destination}
         self.answer.destinations.add(message.destination)
+        if any(isinstance(receiver, PhysicalRouter) for receiver in receivers):
+            self._is_at_next_hop = True
         for receiver in receivers:
             if receiver.has(message.destination):
                 self.answer.answered_by = port
@@ -305,6 +309,8 @@ class _Conversation:
             step = request.said.step
             replies = end_of(self._reports.get(Phase(step + 1), ()))
             answer.end = replies or end_of(self._reports.get(step, ()))
+            is_unicast = not self._client.group(request.destination)
+            answer.is_forwarded = self._is_at_next_hop and is_unicast and not self._server
         answer.reason = self._reason()
         return answer
 
@@ -338,6 +344,11 @@ class _Conversation:
         answer = self.answer
         if self._client.group(self._message.destination):
             return "no reply"
+        if answer.is_forwarded:
+            return (
+                f"the request arrived at a next hop at {answer.arrived[-1]}, "
+                f"and the sandbox cannot follow it from there to {answer.seen['destination']}"
+            )
         if not self._server:
             return (
                 f"the request arrived at {answer.arrived[0]}, "

@@ -88,15 +88,23 @@ class Explainer:
         return replace(outcome, verdict=Verdict(UNKNOWN, [], last, reason), seen=None)
 
     def allow_for_other_routers(self, outcome: Outcome, packet: Optional[Packet]) -> Outcome:
-        """Return an outcome, or `unknown` if the simulation ends before the router that has the destination."""
+        """Return an outcome, or `unknown` if the packet ends before the router or port that has its destination."""
+        if outcome.seen:
+            return allow_for_next_hops(outcome)
         verdict = outcome.verdict
-        if outcome.seen or packet is None or verdict.verdict != UNRESOLVED or self._network.northbound is None:
+        output_types = {output.type for output in verdict.outputs}
+        leaves_ovn = verdict.verdict in (DELIVERED, UNRESOLVED) and output_types == {"localnet"}
+        if packet is None or self._network.northbound is None or not (leaves_ovn or verdict.verdict == UNRESOLVED):
             return outcome
+        routers = [router for router in self._routers if router.serves(packet.destination)]
+        owners = {router.datapath: f"into the router {router.name}" for router in routers}
+        if leaves_ovn:
+            for port in self._network.with_address(packet.destination):
+                owners[port["datapath"]] = f"to the port {port['logical_port']}"
         passed = {step.datapath for step in outcome.path if not step.generated}
-        serving = [router for router in self._routers if router.serves(packet.destination)]
-        if not serving or any(router.datapath in passed for router in serving):
+        if not owners or not passed.isdisjoint(owners):
             return outcome
-        reason = f"the simulation cannot follow the packet into the router {serving[0].name}, which has its destination"
+        reason = f"the simulation cannot follow the packet {next(iter(owners.values()))}, which has its destination"
         return replace(outcome, verdict=Verdict(UNKNOWN, [], verdict.step, reason))
 
     @cached_property
@@ -174,6 +182,14 @@ class Explainer:
             routers = disabled_routers(self._network, last.stage, last.inport)
             if routers:
                 verdict.reason += f"; the router {' and '.join(routers)} is disabled"
+
+
+def allow_for_next_hops(outcome: Outcome) -> Outcome:
+    """Return an outcome, or `unknown` if real packets have ended at a host that would forward them."""
+    if not outcome.seen or not outcome.seen.is_forwarded:
+        return outcome
+    verdict = Verdict(UNKNOWN, outcome.verdict.outputs, reason=outcome.seen.reason)
+    return replace(outcome, verdict=verdict, seen=None)
 
 
 def _deciding_steps(outcome: Outcome) -> list[Step]:

@@ -43,6 +43,7 @@ def observation(network: Network, answer: ConversationResult, is_unused: bool = 
         doubt=answer.doubt,
         is_forced=answer.unresolved,
         was_sent=answer.was_sent,
+        is_forwarded=answer.is_forwarded,
         destinations=answer.destinations,
         source=answer.seen.get("source"),
     )

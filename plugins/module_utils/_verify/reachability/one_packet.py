@@ -21,7 +21,7 @@ from ..trace.rows import rows_met
 from ..trace.tracer import Tracer
 from ..trace.verdict import ANSWERED, UNRESOLVED, Verdict
 from .expect import ALLOW, Check
-from .explanation import Explainer
+from .explanation import Explainer, allow_for_next_hops
 from .outcomes import Outcome, Simulation, Tools, combine, observe, simulated
 from .rule import PACKETS, STOPPED
 
@@ -124,6 +124,7 @@ class OnePacket:
         request = self._request
         explainer = Explainer(self._tools.southbound, self._network, self._tools.knows_learned)
         outcome = explainer.allow_for_learning(self._detailed(outcome) if outcome else traced)
+        outcome = allow_for_next_hops(outcome)
         explainer.read([outcome], [traced])
         explanation = explainer.explain(outcome)
         verdict = explanation.verdict

@@ -124,13 +124,14 @@ def _result(
     """Return the outcome that tells most about a packet, and whether all of its paths meet the expectation."""
     with named(entry):
         outcomes = [*map(explainer.allow_for_learning, _outcomes(network, simulation, seen))]
-    outcomes = [explainer.allow_for_other_routers(outcome, simulation.packet) for outcome in outcomes]
     if entry.backends:
         to_target = [outcome for outcome in outcomes if not outcome.backend or host(outcome.backend) in entry.backends]
         outcomes = to_target or outcomes
+    returned = is_returned(network, entry, outcomes)
+    outcomes = [explainer.allow_for_other_routers(outcome, simulation.packet) for outcome in outcomes]
     is_flood = simulation.packet is not None and simulation.packet.is_flooded
     results = [_Result(entry, outcome, meets(entry, outcome, is_flood)) for outcome in outcomes]
-    return min(results, key=_rank)._replace(is_returned=is_returned(network, entry, outcomes), sent=simulation.packet)
+    return min(results, key=_rank)._replace(is_returned=returned, sent=simulation.packet)
 
 
 def _outcomes(network: Network, simulation: Simulation, seen: Sequence[Observation]) -> list[Outcome]:

@@ -50,6 +50,7 @@ class Observation:
     :param doubt: why the copy cannot answer.
     :param is_forced: whether the sender has sent the request without a reply to its ARP request.
     :param was_sent: whether the sender has sent the request.
+    :param is_forwarded: whether the request has ended at a next hop, which would send it on.
     :param destinations: the addresses that the request had where it was seen.
     :param source: the source address with which the request has arrived.
     :param limits: what is different in the network itself.
@@ -65,6 +66,7 @@ class Observation:
     doubt: str = ""
     is_forced: bool = False
     was_sent: bool = True
+    is_forwarded: bool = False
     destinations: Collection[str] = ()
     source: Optional[str] = None
     limits: list[str] = field(default_factory=list)

@@ -237,7 +237,7 @@ QUESTIONS: dict[tuple[str, str, str, Optional[int]], tuple[bool, list[str], str]
     ("central", "10.97.0.80", "tcp", 80): (
         False,
         ["wire"],
-        "the request arrived at wire, which does not have the address 10.97.0.80",
+        "the request arrived at a next hop at wire, and the sandbox cannot follow it from there to 10.97.0.80",
     ),
 }
 

@@ -241,7 +241,7 @@ CASES: list[tuple[str, str, int, Row, bool, str]] = [
     ("near", "10.6.0.77", 22, {}, True, PASSES),
     ("direct", FAR, 443, {}, True, PASSES),
     ("direct", "169.254.169.254", 80, {}, True, PASSES),
-    ("direct", "island", 80, {}, False, PASSES),
+    ("direct", "island", 80, {}, False, UNKNOWN),  # it ends at the upstream router
     ("tagged", FAR, 443, {}, True, PASSES),
     ("torn", "behind", 80, {}, False, PASSES),
     ("island", "pod-11", 80, {}, False, "l2_unknown"),
@@ -282,7 +282,9 @@ def test_untidy_networks(release: str, tmp_path: Path, monkeypatch: pytest.Monke
     wrong = [
         (allow["summary"], deny["summary"])
         for (*dummy, connects, stopped), allow, deny in zip(CASES, checks[::2], checks[1::2])
-        if allow["passed"] != connects or stopped not in answer(deny) or UNKNOWN in (allow["verdict"], deny["verdict"])
+        if allow["passed"] != connects
+        or stopped not in answer(deny)
+        or (stopped != UNKNOWN and UNKNOWN in (allow["verdict"], deny["verdict"]))
     ]
     assert not wrong, "\n".join(map(str, wrong))
     assert {check["answered_by"] for check in checks} == {"packets"}

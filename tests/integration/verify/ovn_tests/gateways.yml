@@ -8,7 +8,7 @@
       uplink: 10.0.8.1/24 hv2
       static_routes: [[0.0.0.0/0, 10.0.8.254, {output_port: core-uplink}]]
       nat: [[snat, 10.0.8.1, 10.0.1.0/24]]
-  arrives: [vm1 to 10.0.9.9 tcp/700]
+  arrives: [vm1 to 10.0.9.9 tcp/700 at=hop verdict=unknown]
 
 - source: "ovn.at: ovn -- lr multiple gw ports"
   switches:

@@ -35,7 +35,7 @@
     - routers: {core: {policies: [[5, drop, *across], [6, allow, *across]]}}
       allow: [vm1 to vm2 udp/700]
     - routers: {core: {policies: [[5, drop, *across], [6, allow, *across], [7, reroute, *across, {nexthops: [10.0.3.11]}]]}}
-      arrives: [vm1 to 10.0.2.11 udp/700 at=filter]
+      arrives: [vm1 to 10.0.2.11 udp/700 at=filter verdict=unknown]
     - since: "25.03"
       routers: {core: {policies: [[1, drop, "1", {chain: shut}], [2, allow, "1", {chain: wide}], [5, jump, *across, {jump_chain: shut}]]}}
       deny: [vm1 to vm2 udp/700 by=policy]
@@ -58,7 +58,7 @@
     - routers: {core: {policies: [[5, drop, *across6], [6, allow, *across6]]}}
       allow: [vm1 to vm2 udp/700]
     - routers: {core: {policies: [[5, drop, *across6], [6, allow, *across6], [7, reroute, *across6, {nexthops: ["fd00:0:3::11"]}]]}}
-      arrives: ["vm1 to fd00:0:2::11 udp/700 at=filter"]
+      arrives: ["vm1 to fd00:0:2::11 udp/700 at=filter verdict=unknown"]
 
 - source: "ovn.at: 3 HVs, 3 LRs connected via LS, source IP based routes"
   switches: {red: {red1: 10.0.1.11}, blue: {blue1: 10.0.2.11}, link: {}, west: {west1: 10.0.8.11 hv2}, east: {east1: 10.0.8.12 hv3}}

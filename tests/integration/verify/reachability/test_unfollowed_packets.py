@@ -83,3 +83,19 @@ def test_path_to_a_shared_address(site: Site) -> None:
     question = {**apply(site, office(["192.168.160.201"])), "from": "internet", "to": "192.168.160.201"}
     assert run_module("path_info", {**question, "destination_port": 443}, warnings=True)["connects"]
     assert run_module("path_info", {**question, "destination_port": 22}, warnings=True)["cause"]["code"] == "acl"
+
+
+def test_routed_address_of_another_network(site: Site) -> None:
+    uplink = {"network": "public", "gateway": "192.168.250.1/24", "addresses": "198.51.100.8/29", "chassis": ["gw1"]}
+    left = team("left", workloads={"client": {}})
+    right = team("right", workloads={"server": {"floating_ip": "198.51.100.9"}})
+    left["uplink"] = {**uplink, "address": "192.168.250.11", "dns": []}
+    right["uplink"] = {**uplink, "address": "192.168.250.12", "dns": []}
+    remotes = apply(site, left, right)
+
+    ends = {"from": {"workloads": ["client"]}, "to": {"floating_ips": ["server"]}}
+    for answer_by in ("packets", "simulation"):
+        results = checks([{**ends, "expect": "allow"}, {**ends, "expect": "deny"}], answer_by=answer_by, **remotes)
+        assert [result["verdict"] for result in results] == ["unknown", "unknown"]
+    result = run_module("path_info", {**remotes, "from": "client", "to": "198.51.100.9"}, warnings=True)
+    assert (result["connects"], result["cause"]) == (None, None)
