@@ -18,6 +18,7 @@ from ..._ovn.southbound.read import items
 from ..proof.bdd import TooLarge
 from ..proof.chassis import dependent_flows
 from ..proof.model import OUTSIDE, LogicalFlow, Model
+from ..proof.offline_backends import BACK_ONLINE, read_offline_backends, with_offline_backends
 from ..proof.question import Example, IsolationQuestion, many_frames
 from ..proof.source import FlowSource
 from ..proof.translated_acls import REASON, TAG
@@ -39,6 +40,7 @@ _ONE_PACKET = {"protocol": "icmp", "destination_ports": None, "gateway": None, "
 
 # Why it is not certain whether a flow lets a packet pass, by a part of its match and actions. The first one counts.
 _REASONS = (
+    (re.compile(re.escape(BACK_ONLINE)), "a load balancer leads there as soon as an offline backend is back online"),
     (re.compile(rf"\^{TAG}"), REASON),
     (
         re.compile(r"get_(?:arp|nd)\("),
@@ -135,6 +137,7 @@ def _prove(source: FlowSource, ends: Ends, tracer: Tracer, entry: Row, number: i
     mirrors = {port: sink for port, sink in ends.network.mirrors.items() if sink in receivers}
     receivers |= mirrors.keys()
     model = _placed(with_unicast_hops(source.model(senders, receivers), source.multicast_hops), tracer)
+    model = with_offline_backends(model, read_offline_backends(ends.network.southbound, ends.network.northbound))
 
     for version in versions:
         try:

@@ -99,3 +99,24 @@ def test_routed_address_of_another_network(site: Site) -> None:
         assert [result["verdict"] for result in results] == ["unknown", "unknown"]
     result = run_module("path_info", {**remotes, "from": "client", "to": "198.51.100.9"}, warnings=True)
     assert (result["connects"], result["cause"]) == (None, None)
+
+
+@pytest.mark.parametrize("backends", [["db-1"], ["db-1", "db-2"]], ids=["all", "some"])
+def test_proof_covers_an_offline_backend(site: Site, backends: list[str]) -> None:
+    workloads = {"db-1": {}, "db-2": {}, "tool": {}}
+    shop = team("shop", workloads=workloads, load_balancers={"sql": {"port": 5432, "to": {"workloads": backends}}})
+    shop["uplink"] = {**shop["uplink"], "chassis": ["gw1"]}
+    run_module("network", {**Networks(site.nb, site.sb).remotes, **shop}, warnings=True)
+    site.settle()
+    offline = {"where": [["logical_port", "==", "db-1"]], "row": {"status": "offline"}}
+    site.sb.transact({"op": "update", "table": "Service_Monitor", **offline})
+    nbctl(site, "--wait=sb sync")
+    nbctl(site, "--wait=sb sync")
+
+    proofs = [
+        {"from": "internet", "to": {"workloads": [name]}, "packets": "any", "expect": "deny"}
+        for name in ("db-1", "tool")
+    ]
+    backend, other = checks(proofs, remotes=site.sb.remotes, nb_remotes=site.nb.remotes)
+    assert (backend["verdict"], other["verdict"]) == ("unknown", "proven")
+    assert "offline backend" in backend["summary"]
