@@ -178,6 +178,7 @@ faults:
       not up to date. V(name_unknown) means that the sender's switch lacks the DNS record.
     - A failed backend is reported as V(backend_offline) if a health check has removed it, and as V(backend_down)
       otherwise. V(next_hop_down) means that the next hop of one of several equal-cost routes is down.
+    - V(backend_fails) means that a rule blocks one backend, while others receive their connections.
     - V(no_snat) means that the packet leaves for the internet with a private source address. V(rule_ignored) means that
       OVN cannot parse a rule's match.
     - V(duplicate_address), V(no_bridge_mapping), V(no_service) and V(balancer_bypassed) are listed here if they are not

@@ -103,7 +103,7 @@ def _conclusion(
         notes.append(path.answer.summary)
     notes += [fault.text.removesuffix(".") for fault in faults]
 
-    summary = Summary(f"{title}: {_verdict(connects, cause)}.", ports)
+    summary = Summary(f"{title}: {_verdict(connects, cause, faults)}.", ports)
     if cause:
         summary.add_cause(cause)
     summary.add("Fine", "; ".join(fine))
@@ -118,15 +118,21 @@ def _conclusion(
     }
 
 
-def _verdict(connects: Optional[bool], cause: Optional[Fault]) -> str:
+def _verdict(connects: Optional[bool], cause: Optional[Fault], faults: list[Fault]) -> str:
     if cause:
         return "does not connect"
+    if _some_connections_fail(faults):
+        return "some connections fail"
     return "connects" if connects else "no cause found"
 
 
 def _connects(path: Optional[ConnectionPath], cause: Optional[Fault], faults: list[Fault]) -> Optional[bool]:
     if cause or not path:
         return False
-    if any(fault.code.has(Trait.SOME_CONNECTIONS_FAIL) for fault in faults):
+    if _some_connections_fail(faults):
         return None
     return path.connects
+
+
+def _some_connections_fail(faults: list[Fault]) -> bool:
+    return any(fault.code.has(Trait.SOME_CONNECTIONS_FAIL) for fault in faults)

@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Optional
 
+from ..._base.errors import FEW
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.remotes import Server
 from ..._base.ovsdb.schema import Schema
@@ -17,7 +18,8 @@ from ..._ovn.southbound.port_reasons import port_results
 from ..._ovn.southbound.ports import find_ports
 from ..._ovn.southbound.read import GLOBAL, native_rows
 from ..._ovn.southbound.scratch import is_scratch_site
-from ..._verify.reachability.outcomes import Tools
+from ..._verify.reachability.outcomes import Tools, simulate
+from ..._verify.reachability.rule import STOPPED
 from ..._verify.trace.causes import UnknownNeighbor
 from ..._verify.trace.corrections import STATIC_MACS
 from ..._verify.trace.neighbors import STRANGER
@@ -54,14 +56,21 @@ def follow_path(tools: Tools, network: Network, question: PathQuestion, only_dro
 
     broken = {receiver.backend for receiver in path.targets.receivers if receiver.backend and obstacle(path, receiver)}
     usable = _other_backends(path.trace, broken)
-    if usable and path.trace.balancing[0].backend in broken:
-        followed = tracer.follow(question.packet, backend=usable[0])
+    blocked = _blocked_backends(tools, path, usable)
+    working = [backend for backend in usable if backend not in blocked]
+    if working and path.trace.balancing[0].backend not in working:
+        followed = tracer.follow(question.packet, backend=working[0])
         path = _read_path(tools.southbound, network, tracer, question, trace_of(followed))
 
-    path = replace(path, trace_to_exit=_trace_to_exit(tools, path))
+    to_blocked = {}
+    for backend in blocked[:FEW]:
+        trace = trace_of(tracer.follow(question.packet, backend=backend))
+        to_blocked[backend] = _read_path(tools.southbound, network, tracer, question, trace)
+
+    path = replace(path, trace_to_exit=_trace_to_exit(tools, path), to_blocked_backends=to_blocked)
     if not tools.observe or not _needs_real_packets(path, only_drops):
         return path
-    ignored = [*broken, None] if usable and broken else []
+    ignored = [*broken, *blocked, None] if working and (broken or blocked) else []
     return replace(path, answer=trace_of(followed, followed.worst(ignored)))
 
 
@@ -70,6 +79,18 @@ def _other_backends(trace: PacketTrace, broken: set[str]) -> list[str]:
     if not trace.balancing:
         return []
     return [backend for backend in trace.balancing[0].backends if backend not in broken]
+
+
+def _blocked_backends(tools: Tools, path: ConnectionPath, backends: list[str]) -> list[str]:
+    """Return the backends whose packets a flow stops, unless that applies to all of them."""
+    if len(backends) < 2:
+        return []
+    with tools.tracer() as (network, tracer, _warnings):
+        packet = replace(path.question.packet, destination_mac=path.trace.packet.destination_mac)
+        outcomes = simulate(network, tracer, packet).outcomes
+    stopped = {outcome.backend for outcome in outcomes if outcome.verdict.verdict in STOPPED}
+    blocked = [backend for backend in backends if backend in stopped]
+    return blocked if len(blocked) < len(backends) else []
 
 
 def _needs_real_packets(path: ConnectionPath, only_drops: bool) -> bool:

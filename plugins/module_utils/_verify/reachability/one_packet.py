@@ -78,6 +78,7 @@ class OnePacket:
             self._packet = resolve(self._network, self._request, tracer.neighbor)
             traced = tracer.trace(self._packet)
             backend = chosen(self._backend, traced.backends) if self._backend else next(iter(traced.backends), None)
+            self._backends = traced.backends
             if traced.any_backend:
                 traced = tracer.trace(self._packet, backend)
             self._traced = replace(simulated(tracer, self._packet, traced), backend=backend)
@@ -103,14 +104,25 @@ class OnePacket:
     def worst(self, ignored: Collection[Optional[str]] = ()) -> Outcome:
         """Return the outcome of a path that does not connect, if there is one: a certain one first.
 
+        Among equal outcomes, that of the traced backend comes first, since the result describes its path.
+
         :param ignored: backends whose paths do not count.
         """
 
-        def rank(outcome: Outcome) -> tuple[bool, bool, bool]:
+        def rank(outcome: Outcome) -> tuple[bool, ...]:
             connects = outcome.seen is not None and outcome.seen.connects
-            return outcome.backend in ignored, connects, outcome.seen is None
+            backend = self._backend_of(outcome)
+            return backend in ignored, connects, outcome.seen is None, backend != self._traced.backend
 
         return min(self.outcomes(), key=rank)
+
+    def _backend_of(self, outcome: Outcome) -> Optional[str]:
+        """Return the backend to which real packets have gone, or else that of the trace."""
+        addresses = outcome.seen.destinations if outcome.seen else ()
+        for backend in (self._traced.backend, *self._backends):
+            if backend and host(backend) in addresses:
+                return backend
+        return outcome.backend
 
     def result(self, outcome: Optional[Outcome] = None) -> Row:
         """Return the result of the module: for an outcome, or else for the trace."""

@@ -120,3 +120,19 @@ def test_proof_covers_an_offline_backend(site: Site, backends: list[str]) -> Non
     backend, other = checks(proofs, remotes=site.sb.remotes, nb_remotes=site.nb.remotes)
     assert (backend["verdict"], other["verdict"]) == ("unknown", "proven")
     assert "offline backend" in backend["summary"]
+
+
+@pytest.mark.parametrize("answer_by", ["packets", "simulation"])
+@pytest.mark.parametrize(("allowed", "blocked"), [("db-1", "db-2"), ("db-2", "db-1")])
+def test_path_names_the_blocked_backend(site: Site, allowed: str, blocked: str, answer_by: str) -> None:
+    shop = team("shop", uplink={}, workloads={"client": {"groups": ["client"]}, "db-1": {}, "db-2": {}})
+    shop["subnets"] = {"main": {"cidr": "10.1.0.0/24"}}
+    sql = {"port": 5432, "subnet": "main", "to": {"workloads": ["db-1", "db-2"]}, "health_check": False}
+    shop["load_balancers"] = {"sql": sql}
+    shop["security_groups"] = {"client": [{"direction": "egress", "to": {"workload": allowed}}]}
+    question = {"from": "client", "to": "shop/sql", "destination_port": 5432, "answer_by": answer_by}
+    result = run_module("path_info", {**apply(site, shop), **question}, warnings=True)
+    assert result["summary"][0].endswith("some connections fail.")
+    (fault,) = result["faults"]
+    assert (fault["code"], result["connects"]) == ("backend_fails", None)
+    assert fault["text"].endswith(f"allows tcp 5432 to {blocked}.")

@@ -11,6 +11,7 @@ docs/reference/explain.md.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 from typing import NamedTuple, Optional
 
 from ...._ovn.fault import Code, Fault, Trait
@@ -142,6 +143,7 @@ def other_faults(path: ConnectionPath, cause: Optional[Fault]) -> list[Fault]:
     if cause and cause.code.has(Trait.BETWEEN_NETWORKS):
         faults = [fault for fault in faults if fault.code is not Code.BALANCER_BYPASSED]
     if cause is None:
+        faults += _backends_are_blocked(path)
         faults += nat.private_source_leaves(path)
         faults += peers.address_is_of_another_network(path)
         faults += peers.address_is_behind_a_peer(path)
@@ -149,6 +151,17 @@ def other_faults(path: ConnectionPath, cause: Optional[Fault]) -> list[Fault]:
     if cause and cause.code in (Code.ACL, Code.POLICY) and not network_rules.refusal_of(path.answer.stopped_by):
         faults += drops.rules_are_ignored(path)
     return faults
+
+
+def _backends_are_blocked(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield why the packets to some backends are stopped, although others get theirs."""
+    ports = {receiver.backend: receiver.port for receiver in path.targets.receivers}
+    for backend, blocked in path.to_blocked_backends.items():
+        cause = first_cause(blocked)
+        if cause:
+            name = f"{backend} ({ports[backend]})" if ports.get(backend) else backend
+            text = f"Connections to the backend {name} fail. {cause.text}"
+            yield replace(cause, code=Code.BACKEND_FAILS, text=text)
 
 
 def _first(steps: Sequence[_Step], path: ConnectionPath) -> Optional[Fault]:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import NamedTuple, Optional
 
 from ...._ovn.graph.ports import Network, Row
@@ -166,6 +166,7 @@ class ConnectionPath:
     :param chassis: the chassis on the path, by name.
     :param unmapped: the physical networks on the path that no chassis has.
     :param is_scratch_site: there are no chassis, so it is no fault that ports are unbound.
+    :param to_blocked_backends: the paths to the first backends that a flow blocks, if others get their packets.
     """
 
     question: PathQuestion
@@ -185,6 +186,7 @@ class ConnectionPath:
     chassis: dict[str, PathChassis]
     unmapped: frozenset[str]
     is_scratch_site: bool
+    to_blocked_backends: dict[str, ConnectionPath] = field(default_factory=dict)
 
     @property
     def sender(self) -> PathPort:
