@@ -243,12 +243,15 @@ class ConnectionChanges:
             "ports": list(connection.ports),
             "ip_version": versions.pop() if len(versions) == 1 else None,
         }
+        self._packets.append((row, packets))
         doubt = None
-        for question, example, _receivers in samples:
-            path = here.witness.path(example, connection.receivers)
+        for question, example, of_example in samples:
+            # In the other network, the same packet can arrive at another of the connection's receivers.
+            receivers = connection.receivers.intersection(of_example)
+            path = here.witness.path(example, receivers)
             opposite = self._opposite[question]
             if example.sender in there.model.ports:
-                other = there.witness.path(example, connection.receivers - opposite.misses(example))
+                other = there.witness.path(example, receivers - opposite.misses(example))
             else:
                 other = PacketPath(False, [], None)
             if path and other and path.arrives and not other.arrives:

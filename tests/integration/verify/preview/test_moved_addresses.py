@@ -1,0 +1,33 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Changes that the preview must list although similar packets arrived before."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from ansible_collections.northbound.ovn.tests.support.network_databases import team
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
+
+pytestmark = pytest.mark.slow
+
+
+def preview(before: dict[str, Any], after: dict[str, Any]) -> dict[str, Any]:
+    return run_module("topology_preview", {"base_document": before, "document": after}, warnings=True)
+
+
+def test_swap_of_floating_ips() -> None:
+    def shop(blue: str, green: str) -> dict[str, Any]:
+        workloads = {
+            "blue": {"floating_ip": blue, "groups": ["web"]},
+            "green": {"floating_ip": green, "groups": ["web"]},
+        }
+        rules = [{"direction": "ingress", "protocol": "tcp", "ports": [443]}]
+        return team("shop", workloads=workloads, security_groups={"web": rules})
+
+    result = preview(shop("192.0.2.20", "192.0.2.21"), shop("192.0.2.21", "192.0.2.20"))
+    assert not result["unknown"], result["summary"]
+    for kind in ("opened", "closed"):
+        assert [(row["from"], row["ports"]) for row in result[kind]] == [(["internet"], ["443"])]
