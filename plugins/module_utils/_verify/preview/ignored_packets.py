@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Packets that no connection needs.
 
-They go to an address that no host has, to one host in a multicast frame, or with TCP to many hosts.
+They go to an address that no host has, to one host in a multicast frame, with TCP to many hosts, or to the MAC address
+of OVN's health checks.
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from ..proof.bdd import Sets
 from ..proof.conditions import PortNumbers
 from ..proof.header import row, stored
 from ..proof.model import OUTSIDE, Model
+from ..proof.propagate import OWN_MAC
 from ..proof.question import RECEIVER
 
 Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
@@ -25,7 +27,7 @@ _WITH_CONNECTIONS = (6, 132)  # TCP and SCTP
 _GROUP_BIT = 40  # of a MAC address
 
 
-def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collection[str]) -> int:
+def unlikely(sets: Sets, models: Collection[Model], version: int, taken: Collection[str]) -> int:
     """Return these packets, as they are sent.
 
     :param taken: all addresses of hosts, load balancers and NAT rules.
@@ -35,14 +37,23 @@ def unlikely(sets: Sets, models: Iterable[Model], version: int, taken: Collectio
     if version == 4:
         for_many += [ipaddress.ip_network(network.broadcast_address) for network in networks]
     hosts = [ipaddress.ip_network(address) for address in ips_of(taken)]
-    to_many = _to(sets, for_many)
-    to_hosts = _to(sets, (host for host in hosts if host.version == version))
+    to_many = in_subnets(sets, "dst", for_many)
+    to_hosts = in_subnets(sets, "dst", (host for host in hosts if host.version == version))
     unused = sets.without(
-        _to(sets, (network for network, complete in networks.items() if complete)), sets.either(to_hosts, to_many)
+        in_subnets(sets, "dst", (network for network, complete in networks.items() if complete)),
+        sets.either(to_hosts, to_many),
     )
     framed = sets.without(sets.where({stored("eth.dst")[_GROUP_BIT]: 1}), to_many)
     connected = sets.rows(row(stored("ip.proto"), protocol) for protocol in _WITH_CONNECTIONS)
-    return sets.any_of([unused, framed, sets.both(to_many, connected)])
+    return sets.any_of([unused, framed, sets.both(to_many, connected), _to_health_checks(sets, models)])
+
+
+def _to_health_checks(sets: Sets, models: Iterable[Model]) -> int:
+    """Return the frames to the MAC address of health checks, which rules let pass, but which no host has."""
+    macs: list[int] = []
+    for model in models:
+        macs += [mac.value for mac in model.addresses.get(OWN_MAC, ())]
+    return sets.rows(row(stored("eth.dst"), mac) for mac in macs)
 
 
 def stray_broadcasts(sets: Sets, models: Collection[Model], ports: PortNumbers) -> int:
@@ -54,7 +65,7 @@ def stray_broadcasts(sets: Sets, models: Collection[Model], ports: PortNumbers) 
     exits: set[str] = set()
     for model in models:
         exits.update(name for name, port in model.ports.items() if port.type in OUTSIDE)
-    broadcasts = _to(sets, (ipaddress.ip_network(network.broadcast_address) for network in inside))
+    broadcasts = in_subnets(sets, "dst", (ipaddress.ip_network(network.broadcast_address) for network in inside))
     return sets.both(broadcasts, sets.rows(row(RECEIVER, ports.number(name)) for name in exits))
 
 
@@ -81,9 +92,9 @@ def _networks(model: Model) -> Iterator[tuple[Network, bool]]:
                 yield ipaddress.ip_interface(ip.interface).network, is_complete
 
 
-def _to(sets: Sets, networks: Iterable[Network]) -> int:
-    """Return the packets to some networks."""
+def in_subnets(sets: Sets, end: str, networks: Iterable[Network]) -> int:
+    """Return the packets whose source (`src`) or destination (`dst`) is in one of some networks."""
     return sets.rows(
-        row(stored(f"ip{network.version}.dst"), int(network.network_address), int(network.netmask))
+        row(stored(f"ip{network.version}.{end}"), int(network.network_address), int(network.netmask))
         for network in networks
     )

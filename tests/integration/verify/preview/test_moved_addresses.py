@@ -31,3 +31,18 @@ def test_swap_of_floating_ips() -> None:
     assert not result["unknown"], result["summary"]
     for kind in ("opened", "closed"):
         assert [(row["from"], row["ports"]) for row in result[kind]] == [(["internet"], ["443"])]
+
+
+def test_rule_behind_an_exemption_for_health_checks() -> None:
+    def vlan(*matches: str) -> dict[str, Any]:
+        ports = [
+            {"name": "vm", "addresses": ["02:00:00:00:00:01 10.1.0.5"]},
+            {"name": "lan", "type": "localnet", "addresses": ["unknown"], "options": {"network_name": "lan"}},
+        ]
+        acls = [{"direction": "from-lport", "priority": 1, "match": 'inport == "vm" && ip', "action": "drop"}]
+        for match in ("eth.dst == $svc_monitor_mac", *matches):
+            acls.append({"direction": "from-lport", "priority": 2, "match": match, "action": "allow"})
+        return {"logical_switches": [{"name": "vlan", "ports": ports, "acls": acls}]}
+
+    result = preview(vlan(), vlan("udp.dst == 123"))
+    assert [(row["from"], row["protocol"], row["ports"]) for row in result["opened"]] == [(["vm"], "udp", ["123"])]
