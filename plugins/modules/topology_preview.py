@@ -99,13 +99,16 @@ options:
     default: []
   expected:
     description: Connections that O(fail_on) accepts. Together, the entries must cover every sender, receiver and port
-      of a change. An omitted key accepts anything. V(web) also means V(group web).
+      of a change. An omitted key accepts anything, and an empty value is an error. V(web) also means V(group web).
     type: list
     elements: dict
     default: []
     suboptions:
-      from: {type: list, elements: str, description: "As in RV(opened[].from)."}
-      to: {type: list, elements: str, description: "As in RV(opened[].to)."}
+      from:
+        description: Names as in RV(opened[].from), or address ranges such as V(203.0.113.16/28).
+        type: list
+        elements: str
+      to: {type: list, elements: str, description: "Names as in RV(opened[].to), or address ranges."}
       protocol: {type: str, description: "As in RV(opened[].protocol)."}
       ports: {type: list, elements: str, description: "As in RV(opened[].ports)."}
   sb_remotes:
@@ -258,6 +261,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 quick_start()
 
 import time
+from copy import deepcopy
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
@@ -276,7 +280,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.expected import (
     ExpectedChanges,
-    service_of,
+    parse_entry,
+    refuse_empty_values,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.text import markdown, summary
 
@@ -303,8 +308,10 @@ PREVIEW: dict[str, Any] = {
 
 def main() -> None:
     """Run the module."""
+    written: dict[str, Any] = {}
     module = start(
         {**NB_SPEC, **SB_REMOTES_SPEC, **MATCH_SPEC, **PREVIEW, **EARLIER_SPEC},
+        spell_out=lambda given: written.update(expected=deepcopy(given.get("expected"))),
         mutually_exclusive=[("document", "src"), ("base", "base_document")],
         required_one_of=[("document", "src")],
         required_if=[("prune", True, ("owner",))],
@@ -315,8 +322,8 @@ def main() -> None:
     def work() -> dict[str, Any]:
         if params["limit"] < 1:
             raise InvalidValue(f"{params['limit']} must be at least 1", option="limit")
-        for entry in params["expected"]:
-            service_of(entry)  # reject a mistake before any daemon starts
+        refuse_empty_values(written["expected"])
+        entries = [parse_entry(entry) for entry in params["expected"]]
         document = read(module, params["src"]) if params["src"] else params["document"]
         change = CopyChange("src" if params["src"] else "document", document, params, checked_matches(params))
         changes, networks = compare_copies(module, change, deadline)
@@ -326,12 +333,13 @@ def main() -> None:
         left_out = sum(changes.left_out.values())
         shown = {"summary": summary(changes.rows), "markdown": markdown(changes.rows, left_out)}
         result = {"changed": False, **changes.rows, "left_out": left_out, **shown}
-        expected = ExpectedChanges(params["expected"], networks, change.network)
-        refused = expected.unexpected(changes.rows, params["fail_on"])
+        expected = ExpectedChanges(entries, changes, networks, change.network)
+        refused = expected.unexpected(params["fail_on"])
         # What the limit has left out is not confirmed.
         is_unconfirmed = left_out and "unknown" in params["fail_on"]
         if is_unconfirmed or any(rows or changes.left_out[kind] for kind, rows in refused.items()):
             lines = ["the document changes connections that are not expected:", *summary(refused)]
+            lines += expected.unknown_names()
             module.fail_json(msg=printable("\n".join(lines)), **result)
         return result
 

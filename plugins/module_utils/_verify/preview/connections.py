@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import partial
+from ipaddress import ip_network
 from typing import NamedTuple
 
+from ..._base.address_ranges import AddressRanges
 from ..proof.bdd import ALL, NOTHING, Range, Sets
 from ..proof.conditions import PortNumbers
 from ..proof.header import IN, PACKET, bits_of, row, stored
@@ -17,7 +19,7 @@ from ..proof.question import CLIENT_PORT, RECEIVER
 from .affected import Affected
 from .affected_packets import Relevant
 from .arrivals import NetworkArrivals
-from .ignored_packets import stray_broadcasts, unlikely
+from .ignored_packets import in_subnets, stray_broadcasts, unlikely
 from .owners import Astray, Owners
 from .senders import equivalent_senders
 
@@ -42,6 +44,13 @@ class PortConnection(NamedTuple):
     protocol: str
     ports: tuple[str, ...]
     packets: int
+
+
+class EndRange(NamedTuple):
+    """Some source (`src`) or destination (`dst`) addresses of packets as they are sent."""
+
+    end: str
+    addresses: AddressRanges
 
 
 class PacketComparison:
@@ -94,6 +103,22 @@ class PacketComparison:
         in_both = sets.both(sets.both(service, self.before.possible), self.after.possible)
         packets = self.after.with_address("dst", [address], sets.without(in_both, self.ignored))
         return self._joined(self._connections(packets))
+
+    def by_ranges(self, packets: int, ranges: Iterable[EndRange]) -> Iterator[tuple[PortConnection, set[EndRange]]]:
+        """Split packets into connections that are wholly inside or outside each range. Yield each with its ranges."""
+        parts: dict[int, set[EndRange]] = {packets: set()}
+        for end_range in ranges:
+            subnets = map(ip_network, end_range.addresses.of_version(self.version).cidrs())
+            in_range = in_subnets(self.sets, end_range.end, subnets)
+            smaller = {}
+            for part, containing in parts.items():
+                smaller[self.sets.both(part, in_range)] = containing | {end_range}
+                smaller[self.sets.without(part, in_range)] = containing
+            smaller.pop(NOTHING, None)
+            parts = smaller
+        for part, containing in parts.items():
+            for connection in self._connections(part):
+                yield connection, containing
 
     def _only(self, here: NetworkArrivals, there: NetworkArrivals) -> list[PortConnection]:
         """Return the connections that one network has, and the other has not, or only under an assumption."""

@@ -24,9 +24,9 @@ from ..reachability.rule import SIMULATION
 from .affected import affected
 from .arrivals import NetworkArrivals
 from .confirm import PacketPath, Witness, WitnessedPath, changed_rule, responsible
-from .connections import PacketComparison, PortConnection
+from .connections import EndRange, PacketComparison, PortConnection
 from .labels import Labels
-from .neighbors import with_neighbors
+from .neighbors import PacketSets, with_neighbors
 from .owners import Owners
 from .packets import Packets, Sample
 from .snat_changes import Move, moves
@@ -75,6 +75,14 @@ class ChangedConnection(NamedTuple):
     kind: str
     connection: PortConnection
     packets: list[tuple[IsolationQuestion, int]]
+
+
+class RangedConnection(NamedTuple):
+    """A connection of one IP version, and the address ranges that contain all of its packets."""
+
+    connection: PortConnection
+    version: int
+    ranges: set[EndRange]
 
 
 def _opened_and_closed(comparison: PacketComparison) -> Iterator[ChangedConnection]:
@@ -134,6 +142,8 @@ class ConnectionChanges:
         self.left_out: Counter[str] = Counter()
         self.simulated_because = ""  # why real packets have not confirmed each connection
         self._opposite: dict[IsolationQuestion, NetworkArrivals] = {}  # the same packets in the other network
+        self._comparisons: dict[int, PacketComparison] = {}  # by IP version
+        self._packets: list[tuple[Row, PacketSets]] = []  # of the rows that open or close, or may do so
         changed: list[ChangedConnection] = []
         moved: list[tuple[IsolationQuestion, Move]] = []
         ports = affected(before.model, after.model)
@@ -142,6 +152,7 @@ class ConnectionChanges:
         with many_frames():
             for version in (4, 6):
                 comparison = PacketComparison(before.owners, after.owners, ports, addresses, version, deadline)
+                self._comparisons[version] = comparison
                 self._opposite.update({comparison.before: comparison.after, comparison.after: comparison.before})
                 changed += _opened_and_closed(comparison)
                 moved += [(comparison.after, move) for move in moves(comparison)]
@@ -149,6 +160,16 @@ class ConnectionChanges:
                 self._note_redirections(comparison, before, after)
                 comparison.sets.settle()
             self._confirm(sorted(_joined(changed), key=self._importance), moved, limit, packets)
+
+    def by_ranges(self, row: Mapping[str, Any], ranges: Collection[EndRange]) -> list[RangedConnection]:
+        """Split a row's packets by address ranges. The list is empty if the row does not come from such packets."""
+        parts = []
+        sets_of_row = next((packet_sets for known, packet_sets in self._packets if known is row), ())
+        with many_frames():
+            for question, packets in sets_of_row:
+                for connection, containing in self._comparisons[question.version].by_ranges(packets, ranges):
+                    parts.append(RangedConnection(connection, question.version, containing))
+        return parts
 
     def _confirm(
         self,
@@ -237,7 +258,7 @@ class ConnectionChanges:
         kind, connection, packets = changed
         here, there = self._networks[kind]
         versions = {sample.question.version for sample in samples}
-        row = {
+        row: Row = {
             **with_neighbors(here.ends(connection), here.labels.neighbors, here.model, connection, packets),
             "protocol": connection.protocol,
             "ports": list(connection.ports),
@@ -257,14 +278,14 @@ class ConnectionChanges:
             if path and other and path.arrives and not other.arrives:
                 passing = WitnessedPath(here.witness, path)
                 rule = responsible(passing, WitnessedPath(there.witness, other), kind == OPENED)
-                self.rows[kind].append(
-                    {**row, "example": example.match, "rule": rule, "confirmed_by": self._confirmed_by(path)}
-                )
+                row.update(example=example.match, rule=rule, confirmed_by=self._confirmed_by(path))
+                self.rows[kind].append(row)
                 return
             if path and path.arrives and opposite.receivers(example, opposite.possible):
                 doubt = doubt or reason(there.model, opposite.doubts(example), example)
             doubt = doubt or reason(here.model, question.doubts(example), example)
-        self.rows[UNKNOWN].append({**row, "may_be": [kind], "reason": f"may be {kind}: {doubt}"})
+        row.update(may_be=[kind], reason=f"may be {kind}: {doubt}")
+        self.rows[UNKNOWN].append(row)
 
     def _add_move(self, move: Move, samples: Sequence[Sample]) -> None:
         after, before = self._networks[OPENED]

@@ -78,6 +78,10 @@ class Labels:
         narrowest = {label for label in existing if not label.startswith(f"{_PREFIXES[SUBNET]} ")} or existing
         return {label for label in labels if label in narrowest or label not in self._networks}
 
+    def has(self, label: str) -> bool:
+        """Return whether a label stands for a group, a subnet, a workload, a neighbor or the internet."""
+        return label in self._members or label in self.neighbors or label in self._ports.values()
+
     def ports_of(self, labels: Collection[str], known: frozenset[str]) -> set[str]:
         """Return the ports that some labels stand for. `known` has those that can be members, as in `of`."""
         ports = {port for port, label in self._ports.items() if label in labels}

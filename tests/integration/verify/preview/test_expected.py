@@ -56,7 +56,8 @@ def test_passes_exactly_if_all_is_expected(seed: int) -> None:
             for piece in chance.choices([[ports], chance.sample(list(PORTS), 2), []], [6, 3, 1])[0]:
                 entries.append((*ends, protocol, piece))
     expected = [
-        {"from": [a], "to": [b], "protocol": protocol, "ports": ports.split()} for a, b, protocol, ports in entries
+        {"from": [a], "to": [b], "protocol": protocol, "ports": [ports or "1-65535"]}
+        for a, b, protocol, ports in entries
     ]
 
     result = preview(network([]), network(rules), expected)
@@ -101,3 +102,52 @@ def test_name_of_a_group_and_a_subnet(name: str, fails: bool) -> None:
     groups = [{"web": [{"direction": "egress"}], "db": rules} for rules in ([], [{"direction": "ingress"}])]
     before, after = ({**shop, "security_groups": rules} for rules in groups)
     assert bool(preview(before, after, [{"from": [name], "to": ["db"]}]).get("failed")) is fails
+
+
+@pytest.mark.parametrize("entry", [{"ports": []}, {"from": None}, {"to": [""]}, {"protocol": ""}, {"ports": ","}])
+def test_empty_value(entry: dict[str, Any]) -> None:
+    options = {"base_document": {}, "document": {}, "expected": [entry]}
+    run_module("topology_preview", options, fails=f"expected.{next(iter(entry))}: must not be empty")
+
+
+@pytest.mark.parametrize("text", ["203.0.113.7/2", "203.0.113.0/33", "10.0.0.9-10.0.0.5", "10.0.0.1-fd00::1"])
+def test_invalid_range(text: str) -> None:
+    options = {"base_document": {}, "document": {}, "expected": [{"from": [text]}]}
+    run_module("topology_preview", options, fails="is not a valid address range")
+
+
+OFFICE = "203.0.113.16/28"
+
+
+@pytest.mark.parametrize(("ssh_from", "fails"), [(OFFICE, False), ("203.0.113.0/27", True), ("0.0.0.0/0", True)])
+def test_source_range(ssh_from: str, fails: bool) -> None:
+    """Both ports are in one result, but only one of them may be open to everybody."""
+    ssh = {"direction": "ingress", "protocol": "tcp", "ports": [22], "from": ssh_from}
+    https = {"direction": "ingress", "protocol": "tcp", "ports": [443]}
+    expected = [{"from": [OFFICE], "to": ["web"], "ports": ["22"]}, {"from": ["internet"], "ports": ["443"]}]
+    result = preview(public(floating_ip="auto"), public(ssh, https, floating_ip="auto"), expected)
+    assert bool(result.get("failed")) is fails, result["summary"]
+
+
+@pytest.mark.parametrize(("last", "fails"), [(31, False), (30, True)])
+def test_destination_range(last: int, fails: bool) -> None:
+    ntp = {"direction": "egress", "protocol": "udp", "ports": [123], "to": OFFICE}
+    result = preview(public(), public(ntp), [{"from": ["web"], "to": [f"203.0.113.16-203.0.113.{last}"]}])
+    assert bool(result.get("failed")) is fails, result["summary"]
+
+
+@pytest.mark.parametrize(("addresses", "fails"), [("10.1.0.0/24", False), ("10.1.0.10/31", True)])
+def test_range_with_workloads(addresses: str, fails: bool) -> None:
+    workloads: dict[str, Any] = {f"web-{number}": {"address": f"10.1.0.{number}"} for number in (10, 11, 12, 13)}
+    workloads["db"] = {"groups": ["db"]}
+    shop = team("shop", uplink={}, subnets={"main": {"cidr": "10.1.0.0/24"}}, workloads=workloads)
+    rule = {"direction": "ingress", "protocol": "tcp", "ports": [22]}
+    before, after = ({**shop, "security_groups": {"db": rules}} for rules in ([], [rule]))
+    assert bool(preview(before, after, [{"from": [addresses]}]).get("failed")) is fails
+
+
+def test_unknown_name() -> None:
+    after = public({"direction": "ingress"}, floating_ip="auto")
+    message = preview(public(floating_ip="auto"), after, [{"from": ["office"], "to": ["web", "web-1"]}])["msg"]
+    assert message.endswith('\nexpected.from: "office" matches nothing in the compared networks')
+    assert "expected.to" not in message
