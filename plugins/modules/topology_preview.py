@@ -193,7 +193,10 @@ opened:
     ports: &ports {description: Destination ports and port ranges. An empty list means all ports., type: list,
       elements: str, sample:
       ["22", "8000-8010"]}
-    ip_version: &ip_version {description: "V(4) or V(6) if only packets of this IP version are affected.", type: int}
+    ip_version: &ip_version
+      description: V(4) or V(6) if only packets of this IP version are affected. Otherwise, each pair of a sender and a
+        receiver is affected in one or both versions.
+      type: int
     example: &example {description: "A packet that arrives in only one of the two networks, as a match expression.",
       type: str}
     confirmed_by:

@@ -26,6 +26,7 @@ from ansible_collections.northbound.ovn.tests.support.meaning.network import (
 )
 
 _HOSTS = [ip_address(host) for host in ("203.0.113.9", "192.168.7.7", "2001:db8:ffff::9", "fd77::7")]
+_FORGED = 250  # an address of each subnet that no workload has
 SAMPLE_SERVICES = [*(Service("tcp", port) for port in PORTS), Service("udp", 80), Service("icmp")]
 # One service for each set of rules that can match. The last protocol stands for all that no rule names.
 PORT_SERVICES = [Service(protocol, port) for protocol in ("tcp", "udp") for port in (*PORTS, 9, 81, *range(2000, 2006))]
@@ -37,12 +38,21 @@ class Arrival(NamedTuple):
 
     sender: str
     receiver: str
-    version: int
+    source: Address
+    destination: Address
     service: Service
 
 
 def sources_of(workload: Workload) -> list[Address]:
     return [*workload.own.values(), *workload.shared, *(route[9] for route in workload.routes)]
+
+
+def is_fully_modeled(sender: Workload, receiver: Workload) -> bool:
+    """Whether the connections here are all that two workloads can have.
+
+    Within a subnet, broadcasts and link-local addresses arrive too. Without port security, any address does.
+    """
+    return sender.subnet is not receiver.subnet and sender.has_port_security and receiver.has_port_security
 
 
 def all_connections(site: Site, services: list[Service]) -> Iterator[Connection]:
@@ -54,6 +64,7 @@ def all_connections(site: Site, services: list[Service]) -> Iterator[Connection]
         targets += network.listeners
     senders = [(None, host) for host in _HOSTS]
     senders += [(workload, source) for workload in site.workloads for source in sources_of(workload)]
+    senders += [(workload, workload.subnet.cidrs[0][_FORGED]) for workload in site.workloads]
     for (sender, source), (destination, service) in product(senders, targets):
         if source.version == destination.version and not (sender and destination in sources_of(sender)):
             yield Connection(sender, source, destination, service)
@@ -63,12 +74,11 @@ def arrivals(site: Site, services: list[Service]) -> set[Arrival]:
     """Return what can arrive between workloads, at any of their addresses."""
     found = set()
     for connection in all_connections(site, services):
-        if connection.sender is None:
+        sender, source, destination, service = connection
+        if sender is None or destination in _HOSTS or not sender.may_use(source):
             continue
         with suppress(NotStated):
             for receiver, outcome in site.outcomes(connection).items():
                 if receiver and outcome is not Outcome.CLOSED:
-                    found.add(
-                        Arrival(connection.sender.name, receiver.name, connection.source.version, connection.service)
-                    )
+                    found.add(Arrival(sender.name, receiver.name, source, destination, service))
     return found

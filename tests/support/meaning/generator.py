@@ -128,6 +128,7 @@ class _Network:
             subnet["outside"] = {"ipv4": self.chance.choice(_OUTSIDE), "ipv6": self.chance.choice(_OUTSIDE)}
         if index == 0 and self._sometimes(0.2):
             subnet["groups"] = [self.chance.choice(_GROUPS)]
+        subnet["addresses"] = [f"10.{self.number}.{index}.10-10.{self.number}.{index}.199", *subnet["cidr"][1:]]
         return subnet
 
     def _workload(self, index: int) -> Options:
@@ -142,6 +143,8 @@ class _Network:
             workload["groups"] = [_STATELESS]
         if self._sometimes(0.15):
             workload["port_security"] = [f"10.{self.number}.{subnet[1]}.{240 + index}{chance.choice(['', '/24'])}"]
+        elif self._sometimes(0.05):
+            workload["port_security"] = False
         if subnet not in self._at_router():
             return workload
         if self._sometimes(0.35):
@@ -170,13 +173,22 @@ class _Network:
                 *[{"subnet": chance.choice(self._at_router())}] * 2,
             ]
         )
+        to: Options = {"workloads": backends, "port": chance.choice(PORTS)}
+        group = chance.choice(_GROUPS)
+        members = {name for name in self.workloads if group in self._groups_of(name)}
+        if members and members <= set(possible) and len(members) <= 2:
+            to = {"group": group, "port": to["port"]}
         return {
             "port": PORTS[index],
             "protocol": chance.choice(["tcp", "tcp", "udp"]),
             "health_check": self._sometimes(0.5),
-            "to": {"workloads": backends, "port": chance.choice(PORTS)},
+            "to": to,
             **place,
         }
+
+    def _groups_of(self, name: str) -> list[str]:
+        workload = self.workloads[name]
+        return [*workload["groups"], *self.subnets[workload["subnet"]].get("groups", [])]
 
     def _end(self, may_name_peers: bool = False) -> object:
         chance = self.chance
@@ -184,12 +196,12 @@ class _Network:
         addresses += [self._public(chance.choice([0, 10, 11, 12, 20, 21])), f"10.{3 - self.number}.0.0/16"]
         ends = [
             {"group": chance.choice(_GROUPS)},
-            {"group": chance.choice(_GROUPS)},
-            {"subnet": chance.choice(list(self.subnets))},
-            {"workload": chance.choice(list(self.workloads))},
-            "internet",
+            {"groups": [chance.choice(_GROUPS)]},
+            {chance.choice(["subnet", "subnets"]): chance.choice(list(self.subnets))},
+            {chance.choice(["workload", "workloads"]): chance.choice(list(self.workloads))},
+            chance.choice(["internet", {"internet": True}]),
             chance.choice(addresses),
-            chance.choice(addresses),
+            {"addresses": [chance.choice(addresses)]},
         ]
         if may_name_peers:
             ends += [{"group": f"{peer}/{chance.choice(_GROUPS)}"} for peer in self.peers]

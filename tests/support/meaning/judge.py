@@ -7,7 +7,8 @@ from __future__ import annotations
 
 import random
 from collections.abc import Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
+from functools import cached_property
 from itertools import permutations
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -19,6 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.meaning.connections import
     SAMPLE_SERVICES,
     all_connections,
     arrivals,
+    is_fully_modeled,
 )
 from ansible_collections.northbound.ovn.tests.support.meaning.generator import GATEWAY, HYPERVISOR
 from ansible_collections.northbound.ovn.tests.support.meaning.model import (
@@ -32,27 +34,53 @@ from ansible_collections.northbound.ovn.tests.support.meaning.network import (
     Options,
 )
 from ansible_collections.northbound.ovn.tests.support.meaning.preview import judge_preview
-from ansible_collections.northbound.ovn.tests.support.meaning.verdicts import Verdicts
-from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.meaning.reduce import reduced
+from ansible_collections.northbound.ovn.tests.support.meaning.verdicts import Disagreement, Verdicts
+from ansible_collections.northbound.ovn.tests.support.runner import ModuleFailed, Result, run_module
 
-CONNECTIONS = 100
-_SIMULATED = 40  # of these
+ENGINES = ("packets", "simulation", "proof", "warning", "preview")
+_SAMPLE_SIZES = {"packets": 100, "simulation": 40}  # connections
+_PROVEN_SENDERS = 2
 
 
-def judge(directory: Path, release: str, definitions: list[Options], seed: int, count: int = CONNECTIONS) -> Verdicts:
-    """Apply the definitions to a new site, and ask the engines."""
+def judge(directory: Path, release: str, definitions: list[Options], seed: int) -> Verdicts:
+    """Apply the definitions to a new site, and ask all engines."""
+    with _trial(directory, release, definitions, seed) as trial:
+        for engine in ENGINES:
+            trial.ask(engine)
+        return trial.verdicts
+
+
+def smallest_failure(
+    directory: Path, release: str, definitions: list[Options], seed: int, first: Disagreement
+) -> list[Options]:
+    """Return small definitions for which the same engine still disagrees, if possible about the same connection."""
+
+    def still_fails(smaller: list[Options]) -> bool:
+        with suppress(ModuleFailed, LookupError, NotStated), _trial(directory, release, smaller, seed) as trial:
+            trial.ask(first.engine, first.connection)
+            return bool(trial.verdicts.disagreements)
+        return False
+
+    return reduced(definitions, still_fails)
+
+
+@contextmanager
+def _trial(directory: Path, release: str, definitions: list[Options], seed: int) -> Iterator[_Trial]:
     with TemporaryDirectory(dir=directory) as own:
         daemons = ovn.Site(Path(own), release)
         try:
-            return _Trial(daemons, definitions).run(random.Random(seed), count)
+            yield _Trial(daemons, release, definitions, seed)
         finally:
             daemons.stop()
 
 
 class _Trial:
-    def __init__(self, daemons: ovn.Site, definitions: list[Options]) -> None:
+    def __init__(self, daemons: ovn.Site, release: str, definitions: list[Options], seed: int) -> None:
+        self._release = release
         self._daemons = daemons
-        self._verdicts = Verdicts()
+        self._seed = seed
+        self.verdicts = Verdicts()
         for number, name in enumerate((GATEWAY, HYPERVISOR), 1):
             register_chassis(daemons, name, number, ["public"])
         remotes = {"remotes": daemons.nb.remotes, "sb_remotes": daemons.sb.remotes}
@@ -80,23 +108,46 @@ class _Trial:
         daemons.sb.transact(*operations)
         daemons.settle()
 
-    def run(self, chance: random.Random, count: int) -> Verdicts:
-        expected = self._sample(chance, count)
-        self._compare(expected, "packets")
-        self._compare(dict(chance.sample(list(expected.items()), min(len(expected), _SIMULATED))), "simulation")
-        self._prove(chance)
-        self._check_warnings()
-        if len(self._definitions) == 1:
-            judge_preview(self._verdicts, self._definitions[0], self._results[0]["addresses"], chance)
-        return self._verdicts
+    def ask(self, engine: str, only: Connection | None = None) -> None:
+        """Compare one engine with the model, for a sample or for one connection of an earlier trial."""
+        chance = random.Random(f"{self._seed} {engine}")
+        if only:
+            workloads = {workload.name: workload for workload in self._site.workloads}
+            connection = only._replace(sender=only.sender and workloads[only.sender.name])
+            self._compare({connection: self._site.outcome(connection)}, engine)
+        elif engine in _SAMPLE_SIZES:
+            self._compare(self._sample(chance, _SAMPLE_SIZES[engine]), engine)
+        elif engine == "proof":
+            self._prove(chance)
+        elif engine == "warning":
+            self._check_warnings()
+        elif len(self._definitions) == 1 and self._seed % 2:  # it compares one network, and takes long
+            judge_preview(self.verdicts, self._definitions[0], self._results[0]["addresses"], chance)
+
+    @cached_property
+    def _stated(self) -> list[tuple[tuple[object, ...], Connection, Outcome]]:
+        """The connections for which the model has an outcome, each with its kind."""
+        stated = []
+        for connection in all_connections(self._site, SAMPLE_SERVICES):
+            with suppress(NotStated):
+                outcome = self._site.outcome(connection)
+                if not self._has_known_problem(connection):
+                    stated.append((self._kind_of(connection, outcome), connection, outcome))
+        return stated
+
+    def _has_known_problem(self, connection: Connection) -> bool:
+        """Whether one floating IP connects to another on the gateway chassis, which the userspace datapath drops."""
+        sender, source, destination, _service = connection
+        if self._release < "25.03" or not sender or source.version not in sender.floating:
+            return False
+        on_gateway = [workload for workload in self._site.workloads if self._homes[workload.name] == GATEWAY]
+        return any(destination in workload.floating.values() for workload in on_gateway)
 
     def _sample(self, chance: random.Random, count: int) -> dict[Connection, Outcome]:
         """Choose as many connections of each kind as of any other, so that rare kinds are tested too."""
         kinds: dict[tuple[object, ...], list[tuple[Connection, Outcome]]] = {}
-        for connection in all_connections(self._site, SAMPLE_SERVICES):
-            with suppress(NotStated):
-                outcome = self._site.outcome(connection)
-                kinds.setdefault(self._kind_of(connection, outcome), []).append((connection, outcome))
+        for kind, connection, outcome in self._stated:
+            kinds.setdefault(kind, []).append((connection, outcome))
         ranked = []
         for found in kinds.values():
             chance.shuffle(found)
@@ -111,6 +162,8 @@ class _Trial:
         is_public = any(destination in network.public_addresses() for network in networks)
         receivers = [*filter(None, self._site.outcomes(connection))]
         is_within_network = bool(sender and receivers) and sender.network is receivers[0].network
+        if sender and not sender.may_use(source):
+            return ("forged",)
         kind = (outcome, sender and source in sender.own.values(), is_within_network, is_balanced, is_public)
         if outcome is Outcome.CLOSED:
             return (*kind, bool(receivers), self._why_closed(connection))
@@ -132,30 +185,28 @@ class _Trial:
         return tuple(reasons)
 
     def _prove(self, chance: random.Random) -> None:
-        """No packet at all may pass between a closed pair, and the proof must see the open ones."""
+        """No packet at all may pass from a sender to its closed receivers, and the proof must see an open one."""
         arriving = {(arrival.sender, arrival.receiver) for arrival in arrivals(self._site, ALL_SERVICES)}
+        closed: dict[str, list[str]] = {}
+        is_open = []
+        for sender, receiver in permutations(self._site.workloads, 2):
+            if not is_fully_modeled(sender, receiver):
+                continue
+            if (sender.name, receiver.name) in arriving:
+                is_open.append((sender.name, [receiver.name]))
+            else:
+                closed.setdefault(sender.name, []).append(receiver.name)
 
-        pairs = [
-            (sender.name, receiver.name)
-            for sender, receiver in permutations(self._site.workloads, 2)
-            if sender.subnet is not receiver.subnet  # within a subnet, broadcasts and link-local addresses arrive too
-        ]
-        closed = [pair for pair in pairs if pair not in arriving]
-        is_open = [pair for pair in pairs if pair in arriving]
-        asked = chance.sample(closed, min(len(closed), 6)) + chance.sample(is_open, min(len(is_open), 2))
+        asked = chance.sample([*closed.items()], min(len(closed), _PROVEN_SENDERS))
+        asked += chance.sample(is_open, min(len(is_open), 1))
         expectations = [
-            {
-                "expect": "deny",
-                "packets": "any",
-                "from": {"workloads": [sender]},
-                "to": {"workloads": [receiver]},
-            }
-            for sender, receiver in asked
+            {"expect": "deny", "packets": "any", "from": {"workloads": [sender]}, "to": {"workloads": receivers}}
+            for sender, receivers in asked
         ]
-        for pair, check in zip(asked, self._ask(expectations, "simulation") if asked else [], strict=True):
-            agrees = None if check["verdict"] == "unknown" else check["passed"] == (pair in closed)
-            should = "closed" if pair in closed else "open"
-            self._verdicts.add("proof", agrees, f"{pair[0]} to {pair[1]} should be {should}: {check['summary']}")
+        for ends, check in zip(asked, self._ask(expectations, "simulation") if asked else [], strict=True):
+            should_be_open = ends in is_open
+            agrees = None if check["verdict"] == "unknown" else check["passed"] != should_be_open
+            self.verdicts.add("proof", agrees, f"{ends} should be open: {should_be_open}. {check['summary']}")
 
     def _check_warnings(self) -> None:
         """No connection may work that a warning says nobody can open."""
@@ -163,7 +214,7 @@ class _Trial:
             for record in result.get("diagnostics", ()):
                 if record["code"] in ("listener_unusable", "rule_unusable"):
                     users = [*self._users_of(network, record)]
-                    self._verdicts.add("warning", not users, f"{record}, but this works: {users[:1]}")
+                    self.verdicts.add("warning", not users, f"{record}, but this works: {users[:1]}")
 
     def _users_of(self, network: Network, record: Result) -> Iterator[Connection]:
         section, name, *index = record["object"].replace("[", ".").split(".")
@@ -198,7 +249,7 @@ class _Trial:
                 agrees = check["passed"] == (outcome >= least)
             else:
                 agrees = None
-            self._verdicts.add(engine, agrees, f"{connection} should be {outcome.name}: {check['summary']}")
+            self.verdicts.add(engine, agrees, f"{connection} should be {outcome.name}: {check['summary']}", connection)
 
     def _ask(self, expectations: list[Options], engine: str) -> list[Result]:
         """Return the worst check of each expectation."""

@@ -62,11 +62,13 @@ class View(NamedTuple):
     :param seen: the address and the service that allow rules match.
     :param aliases: further addresses and services that deny rules match.
     :param excepted_by: further addresses for which an exception in an allow rule counts.
+    :param backends: of the network's own load balancer, which a deny rule leaves open if it excepts them all.
     """
 
     seen: tuple[Address, Service]
     aliases: list[tuple[Address, Service]] = []
     excepted_by: list[Address] = []
+    backends: list[Address] = []
 
 
 class Route(NamedTuple):
@@ -105,6 +107,8 @@ class Site:
         sender, source, destination, _service = connection
         if sender is None:
             return self._from_outside(connection, source)
+        if not sender.may_use(source):
+            return []
         network = sender.network
         subnet = network.subnet_of(destination)
         if subnet is sender.subnet:
@@ -146,7 +150,8 @@ class Site:
         targets = [backend.own[destination.version] for backend in listener.backends]
         aliases = [(destination, service), *((target, inner) for target in targets)]
         excepted_by = [destination, *targets]
-        if sender and sender.network is not listener.backends[0].network:
+        is_of_peer = sender and sender.network is not listener.backends[0].network
+        if is_of_peer:
             excepted_by = []  # blocking a peer's load balancer takes a deny rule
         elif sender and any(
             self.allow_rules(sender, False, View((target, inner), [], excepted_by)) for target in targets
@@ -155,7 +160,7 @@ class Site:
         return [
             Route(
                 backend,
-                View((target, inner), aliases, excepted_by),
+                View((target, inner), aliases, excepted_by, [] if is_of_peer else targets),
                 View((source, inner)),
                 is_hairpin=backend is sender,
             )
@@ -279,20 +284,29 @@ class Site:
         return Outcome.OPEN if has_rule and not self.is_denied(workload, not is_ingress, reply) else Outcome.NO_REPLY
 
     def is_denied(self, workload: Workload, is_ingress: bool, view: View) -> bool:
-        """A deny rule covers every path to a workload. Its exceptions only exempt the addresses that they name."""
+        """A deny rule covers every path to a workload."""
         network = workload.network
         for rule in _rules_of(workload, is_ingress, denies=True):
+            if view.backends and all(self._names(network, rule.excepted, backend) for backend in view.backends):
+                continue
             for address, service in (view.seen, *view.aliases):
                 is_named = (
                     rule.ends is None or self._names(network, rule.ends, address) or _stands_for(rule.ends, address)
                 )
-                if (
-                    _has_service(rule, address, service)
-                    and is_named
-                    and not self._names(network, rule.excepted, address)
-                ):
+                if _has_service(rule, address, service) and is_named and not self._exempts(network, rule, address):
                     return True
         return False
+
+    def _exempts(self, network: Network, rule: Rule, address: Address) -> bool:
+        """An exception in a deny rule covers a workload's own address, and the public one under which it appears."""
+        version = address.version
+        inside = [address]
+        for workload in network.workloads.values():
+            if version in workload.own and workload.subnet.at_router:
+                router = network.router.get(version) if rule.is_ingress else None
+                if workload.floating.get(version, router) == address:
+                    inside.append(workload.own[version])
+        return any(self._names(network, rule.excepted, alias) for alias in inside)
 
     def allow_rules(self, workload: Workload, is_ingress: bool, view: View) -> list[Rule]:
         """An allow rule opens only the addresses that it names. Its exceptions cover every path to a workload."""

@@ -50,9 +50,14 @@ class Workload:
     floating: dict[int, Address]
     shared: list[Address]
     routes: list[Cidr]
+    has_port_security: bool
 
     def __repr__(self) -> str:
         return self.name
+
+    def may_use(self, address: Address) -> bool:
+        """Whether port security permits a source address."""
+        return not self.has_port_security or address in self.own.values() or self.stands_for(address)
 
     def stands_for(self, address: Address) -> bool:
         """Whether an address is one of its shared addresses, or is routed to it."""
@@ -153,8 +158,9 @@ class Network:
             groups={*given.get("groups", []), *definition["subnets"][given["subnet"]].get("groups", [])},
             own=_by_version(own),
             floating=_by_version(chosen.get("floating_ips", {}).get(name, [])),
-            shared=[ip_address(word.partition("/")[0]) for word in given.get("port_security", [])],
+            shared=[ip_address(word.partition("/")[0]) for word in given.get("port_security") or []],
             routes=_cidrs(given.get("routes", [])),
+            has_port_security=given.get("port_security") is not False,
         )
 
     def _add_forwards(self, workload: Workload, forwards: Options) -> None:

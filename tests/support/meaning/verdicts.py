@@ -7,6 +7,17 @@ from __future__ import annotations
 
 from collections import Counter
 from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from ansible_collections.northbound.ovn.tests.support.meaning.model import Connection
+
+
+class Disagreement(NamedTuple):
+    """`connection` is only known for the engines that test one packet."""
+
+    engine: str
+    description: str
+    connection: Connection | None
 
 
 @dataclass
@@ -14,9 +25,10 @@ class Verdicts:
     """How the engines have answered for one site."""
 
     counts: Counter[str] = field(default_factory=Counter)
-    disagreements: list[str] = field(default_factory=list)
+    disagreements: list[Disagreement] = field(default_factory=list)
 
-    def add(self, engine: str, agrees: bool | None, description: str) -> None:
+    def add(self, engine: str, agrees: bool | None, description: str, connection: Connection | None = None) -> None:
+        """Count an answer. `None` stands for `unknown`."""
         self.counts[f"{engine} {'unknown' if agrees is None else 'known'}"] += 1
         if agrees is False:
-            self.disagreements.append(f"{engine}: {description}")
+            self.disagreements.append(Disagreement(engine, description, connection))

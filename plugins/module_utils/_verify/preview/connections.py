@@ -19,7 +19,7 @@ from ..proof.question import CLIENT_PORT, RECEIVER
 from .affected import Affected
 from .affected_packets import Relevant
 from .arrivals import NetworkArrivals
-from .ignored_packets import in_subnets, stray_broadcasts, unlikely
+from .ignored_packets import in_subnets, unlikely
 from .owners import Astray, Owners
 from .senders import equivalent_senders
 
@@ -84,8 +84,6 @@ class PacketComparison:
             unlikely(self.sets, models, version, addresses),
         )
         self.ignored = self.sets.any_of(ignored)
-        if version == 4:
-            self.ignored = self.sets.either(self.ignored, stray_broadcasts(self.sets, models, self._ports))
 
     def opened(self) -> list[PortConnection]:
         """Return the connections that are only possible in the second network."""

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Packets that no connection needs.
 
-They go to an address that no host has, to one host in a multicast frame, with TCP to many hosts, or to the MAC address
-of OVN's health checks.
+They go to an address that no host has, to one host in a multicast frame, with TCP to many hosts, to the broadcast
+address of another subnet, or to the MAC address of OVN's health checks.
 """
 
 from __future__ import annotations
@@ -15,11 +15,9 @@ from typing import Union
 
 from ..._base.addresses import ips_of, parse_entry
 from ..proof.bdd import Sets
-from ..proof.conditions import PortNumbers
 from ..proof.header import row, stored
-from ..proof.model import OUTSIDE, Model
+from ..proof.model import Model
 from ..proof.propagate import OWN_MAC
-from ..proof.question import RECEIVER
 
 Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 _FOR_MANY = {4: ("224.0.0.0/4", "255.255.255.255/32"), 6: ("ff00::/8",)}
@@ -39,13 +37,12 @@ def unlikely(sets: Sets, models: Collection[Model], version: int, taken: Collect
     hosts = [ipaddress.ip_network(address) for address in ips_of(taken)]
     to_many = in_subnets(sets, "dst", for_many)
     to_hosts = in_subnets(sets, "dst", (host for host in hosts if host.version == version))
-    unused = sets.without(
-        in_subnets(sets, "dst", (network for network, complete in networks.items() if complete)),
-        sets.either(to_hosts, to_many),
-    )
+    inside = [network for network, complete in networks.items() if complete]
+    unused = sets.without(in_subnets(sets, "dst", inside), sets.either(to_hosts, to_many))
     framed = sets.without(sets.where({stored("eth.dst")[_GROUP_BIT]: 1}), to_many)
     connected = sets.rows(row(stored("ip.proto"), protocol) for protocol in _WITH_CONNECTIONS)
-    return sets.any_of([unused, framed, sets.both(to_many, connected), _to_health_checks(sets, models)])
+    routed = _routed_broadcasts(sets, inside)
+    return sets.any_of([unused, framed, routed, sets.both(to_many, connected), _to_health_checks(sets, models)])
 
 
 def _to_health_checks(sets: Sets, models: Iterable[Model]) -> int:
@@ -56,17 +53,14 @@ def _to_health_checks(sets: Sets, models: Iterable[Model]) -> int:
     return sets.rows(row(stored("eth.dst"), mac) for mac in macs)
 
 
-def stray_broadcasts(sets: Sets, models: Collection[Model], ports: PortNumbers) -> int:
-    """Return the IPv4 packets to the broadcast address of an inside subnet that arrive in another network.
-
-    Like those to its other addresses, they only follow a default route.
-    """
-    inside = [network for network, complete in _all_networks(models, 4).items() if complete and network.prefixlen < 31]
-    exits: set[str] = set()
-    for model in models:
-        exits.update(name for name, port in model.ports.items() if port.type in OUTSIDE)
-    broadcasts = in_subnets(sets, "dst", (ipaddress.ip_network(network.broadcast_address) for network in inside))
-    return sets.both(broadcasts, sets.rows(row(RECEIVER, ports.number(name)) for name in exits))
+def _routed_broadcasts(sets: Sets, networks: Iterable[Network]) -> int:
+    """Return the IPv4 packets to the broadcast address of a subnet from outside it. No router delivers them."""
+    packets = []
+    for network in networks:
+        if network.version == 4 and network.prefixlen < 31:
+            to_all = in_subnets(sets, "dst", [ipaddress.ip_network(network.broadcast_address)])
+            packets.append(sets.without(to_all, in_subnets(sets, "src", [network])))
+    return sets.any_of(packets)
 
 
 def _all_networks(models: Iterable[Model], version: int) -> dict[Network, bool]:

@@ -95,8 +95,10 @@ def _decisive(connection: Sequence[Check], of_packets: Iterator[_Result]) -> _Re
     if first.no_path:
         passed = first.expect == DENY and first.no_path.verdict in STOPPED
         return _Result(first, Outcome(first.no_path), passed)
-    results = list(islice(of_packets, len(connection)))
-    results = [result for result in results if not result.is_returned] or results
+    results = [result for result in islice(of_packets, len(connection)) if not result.is_returned]
+    if not results:
+        reason = "each router sends the packet back to the physical network, where it cannot be followed"
+        return _Result(first, Outcome(Verdict(UNKNOWN, reason=reason)), passed=False)
     if first.expect == DENY:
         return min(results, key=lambda result: result.passed)
     return max(results, key=lambda result: result.passed)

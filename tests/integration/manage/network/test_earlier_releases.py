@@ -35,7 +35,7 @@ def named_rows(lab: Lab) -> set[tuple[str, str]]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("commit", ["84bb8c02", "98548c96"])
+@pytest.mark.parametrize("commit", ["84bb8c02", "98548c96", "94691045"])
 def test_applying_the_same_definition(directory: Path, commit: str) -> None:
     networks = json.loads((ROOT / f"tests/support/stored_networks/networks-{commit}.json").read_text())
     addresses = networks[0]["addresses"]

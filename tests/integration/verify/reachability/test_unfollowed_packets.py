@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, team
+from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, team
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
@@ -53,6 +53,13 @@ def test_shared_address_in_a_vlan(port_security: Any, answer_by: str) -> None:
         assert (is_open["delivered_to"], closed["passed"]) == (["erp"], True)
     if port_security:
         assert foreign["verdict"] == "unknown"
+
+
+@pytest.mark.parametrize("answer_by", ["packets", "simulation"])
+def test_address_that_no_router_leads_to(answer_by: str) -> None:
+    document = team("shop", uplink={**UPLINK, "chassis": ["gw1"]})
+    (check,) = checks([{**deny("172.19.3.9", 80), "expect": "allow"}], document=document, answer_by=answer_by)
+    assert (check["verdict"], check["passed"]) == ("unknown", False)
 
 
 @pytest.fixture(name="site")

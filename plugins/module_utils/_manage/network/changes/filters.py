@@ -87,7 +87,7 @@ _ALLOWS = ("allow",)
 _TRACKS = ("allow-related",)
 _UNMATCHED = of_any(Topic.UNMATCHED, "action", "log")
 _NEEDED = (ALLOW, ABOVE_REFUSALS)
-_HAIRPINS = _FILTERING + _BACKENDS + of_any(Topic.WORKLOAD, "forward")
+_HAIRPINS = _FILTERING + _BACKENDS + of_any(Topic.WORKLOAD, "forward", "floating_ip")
 
 FILTER_GROUPS = {
     InternalGroup.UPLINK: FilterGroup(

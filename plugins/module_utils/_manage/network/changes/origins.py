@@ -342,10 +342,12 @@ class RowOrigins:
     def _balancer(self, row: NetworkRow) -> Optional[RowOrigin]:
         if not self._rows.is_own(row):
             return None
+        hairpin = of_any(Topic.WORKLOAD, "floating_ip", "subnet") + of_any(Topic.SUBNET, "cidr", "gateway")
         if marks.WORKLOAD in row.ids:
             workload = row.ids[marks.WORKLOAD]
             causes = of_record(Topic.WORKLOAD, workload, "name", "forward", "address") + _uplink("address")
-            return RowOrigin(causes, {"protocol": (), "vips": causes, f"external_ids:{marks.WORKLOAD}": causes})
+            cells = {"protocol": (), "vips": causes, f"external_ids:{marks.WORKLOAD}": causes}
+            return RowOrigin(causes, {**cells, "options:hairpin_snat_ip": causes + hairpin})
         if marks.LOAD_BALANCER not in row.ids:
             return None
         name = row.ids[marks.LOAD_BALANCER]
@@ -353,6 +355,7 @@ class RowOrigins:
         cells = {"protocol": of_record(Topic.BALANCER, name, "protocol"), "vips": content, "ip_port_mappings": content}
         place = of_record(Topic.BALANCER, name, "address", "subnet")
         cells["options:neighbor_responder"] = place + _uplink("address")
+        cells["options:hairpin_snat_ip"] = content + hairpin
         cells.update(_marked({marks.LOAD_BALANCER: (), marks.ADDRESSES: place, marks.SUBNET: place}))
         cells.update(_marked({marks.NAMES: of_record(Topic.BALANCER, name, "names")}))
         return RowOrigin(of_record(Topic.BALANCER, name, "name"), cells)

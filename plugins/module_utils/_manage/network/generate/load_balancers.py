@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from ipaddress import IPv6Address
 
-from ...._base.addresses import version_of_text
+from ...._base.addresses import text_of, version_of_text
 from ...._base.errors import InvalidValue
 from ...._ovn import marks
 from ...._ovn.tables.releases import Version
@@ -64,11 +64,31 @@ def _row(network: DesiredNetwork, balancer: Balancer, allocation: Allocation, re
         "vips": vips,
         "external_ids": _marks(balancer, addresses),
     }
+    options: dict[str, str] = {}
     if network.uplink and balancer.link is network.uplink and any(map(network.uplink.routed_ranges.has, addresses)):
-        row["options"] = only_safe({"neighbor_responder": "all"}, release)
+        options.update(only_safe({"neighbor_responder": "all"}, release))
+    if sources := hairpin_sources(balancer):
+        options["hairpin_snat_ip"] = " ".join(sources)
+    if options:
+        row["options"] = options
     if mappings:
         row.update(ip_port_mappings=mappings, health_checks=health_checks)
     return row
+
+
+def hairpin_sources(balancer: Balancer) -> list[str]:
+    """Return the sources with which a backend reaches itself, where they must not be the load balancer's addresses.
+
+    After one such connection, OVN sends all replies from the backend port to that source back to the backend. The
+    router's address is also the source of the workloads that connect to the backend's floating IP.
+    """
+    if balancer.link is not None:
+        return []
+    sources: dict[int, str] = {}
+    for backend in sorted(balancer.backends, key=lambda backend: backend.subnet.name):
+        for version in set(backend.floating) & set(balancer.versions):
+            sources.setdefault(version, text_of(backend.subnet.gateways[version]))
+    return [sources[version] for version in sorted(sources)]
 
 
 def _listeners(address: str, backends: list[str], ports: Mapping[int, int]) -> dict[str, str]:

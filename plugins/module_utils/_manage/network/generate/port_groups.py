@@ -36,6 +36,7 @@ from .deny_acls import RefusingRule, refusals_of
 from .destinations import behind_router
 from .document import SourcedDocument
 from .excepted_listeners import closed_listeners, closing_acl
+from .load_balancers import hairpin_sources
 from .router_policies import link_local_policies
 from .rule_addresses import RuleAddresses
 
@@ -259,7 +260,7 @@ def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, allocation: Al
         filtered_ports = [backend.port for backend in balancer.backends if backend.groups]
         if filtered_ports:
             ports.update(filtered_ports)
-            addresses += allocation.of_balancer(balancer)
+            addresses += allocation.of_balancer(balancer) + hairpin_sources(balancer)
     if ports:
         name = network.names.internal_group(InternalGroup.HAIRPINS)
         from_balancers = among("src", dict.fromkeys(addresses))
