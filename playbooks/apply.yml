@@ -15,6 +15,7 @@
       ovn_apply_answer_by: "{{ ovn_apply_answer_by | default('auto', true) }}"
       ovn_apply_timeout: "{{ ovn_apply_timeout | default(120) }}"
       ovn_protect_running: "{{ ovn_protect_running | default(false) }}"
+      ovn_apply_refuse_stale: "{{ ovn_apply_refuse_stale | default(false) }}"
       ovn_apply_only_own: "{{ ovn_apply_only_own | default(false) }}"
       # AWX passes a question of a survey that has no answer as an empty variable.
       ovn_apply_digest: "{{ ovn_apply_digest | default(false, awx_job_id is defined) }}"
@@ -41,13 +42,15 @@
                 expectations: "{{ ovn_expectations | default([]) }}"
                 digest: "{{ ovn_apply_digest | default('', true) }}"
                 prune_limit: "{{ '' if ovn_apply_prune_limit | default('') is none else ovn_apply_prune_limit | default('') }}"
-                only_own: "{{ ovn_apply_only_own | default(false) }}"
+                only_own: "{{ ovn_apply_only_own | default(__ovn_production) }}"
+                refuse_stale: "{{ ovn_apply_refuse_stale | default(__ovn_production) }}"
+                allow_reverts: "{{ ovn_allow_reverts | default([], true) }}"
                 repository: "{{ ovn_documents_repository | default('', true) }}"
                 probe_uplinks: "{{ ovn_apply_probe_uplinks | default(true) | string | lower not in ['false', 'no', 'off', '0'] }}"
                 is_scratch_site: "{{ ovn_scratch_environment is defined }}"
                 wait: "{{ ovn_apply_wait | default('hv', true) }}"
                 comment: "{{ ovn_apply_comment | default(awx_project_revision | default(''), true) }}"
-                protect_running: "{{ ovn_protect_running | default(false) }}"
+                protect_running: "{{ ovn_protect_running | default(__ovn_production) }}"
                 allow_interruptions: "{{ ovn_allow_interruptions | default([], true) }}"
               defaults:
                 topology: "{{ __ovn_topology | combine(__ovn_timeout) }}"
@@ -60,8 +63,8 @@
               diff: true # a change of others that prevents a rollback is shown also without --diff
               timeout: "{{ __ovn_check_limit if ansible_check_mode else 0 }}" # no limit may end a run between its change and the rollback
 
-            - name: Test the changed uplinks
-              ansible.builtin.include_tasks: tasks/changed_uplinks.yml
+            - name: Probe the new next hops, and continue
+              ansible.builtin.include_tasks: tasks/probe_next_hops.yml
               when: __ovn_outcome.pending | length > 0
       rescue:
         - name: End with the reason

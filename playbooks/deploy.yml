@@ -435,15 +435,15 @@
           tags: [always] # the role's own tags select its steps
       rescue: *incomplete
 
-# A new gateway protects no router that was created before it.
-- name: Find the routers that lack a standby gateway
-  hosts: "{{ [] if ansible_check_mode or __ovn_central_result.first | default(false) else __ovn_chassis_differing.chassis | default([]) }}"
+# A new gateway protects no router that was created before it, and a new chassis can lower the MTU of all networks.
+- name: Read the chassis of the site
+  hosts: "{{ __ovn_registry_readers }}"
   strategy: ansible.builtin.linear
   vars_files: [vars/hosts.yml]
   become: true
   gather_facts: false
   tasks:
-    - name: Find the routers that lack a standby gateway
+    - name: Read the chassis of the site
       northbound.ovn.chassis_info:
         timeout: 10
       register: __ovn_deploy_gateways
@@ -473,7 +473,8 @@
           central: "{{ __ovn_central_result }}"
           chassis: "{{ __ovn_chassis_differing }}"
           gateways: >-
-            {{ __ovn_chassis_differing.chassis | default([]) | map('extract', hostvars, '__ovn_deploy_gateways') | select('defined') | first | default({}) }}
+            {{ __ovn_registry_readers | map('extract', hostvars, '__ovn_deploy_gateways') | select('defined') | first | default({}) }}
+          chassis_names: "{{ (groups['ovn_chassis'] | default([])) | northbound.ovn.plan('chassis_names', hostvars) }}"
           without_ipsec: "{{ __ovn_ipsec_report.unprepared | default([]) }}"
           certificates: >-
             {{ ansible_play_hosts | map('extract', hostvars, '__ovn_pki_found') | select('defined') if __ovn_central_result.first | default(false) else [] }}

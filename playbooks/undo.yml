@@ -96,7 +96,8 @@
               digest: "{{ ovn_undo_digest | default('', true) }}"
               wait: "{{ __ovn_wait }}"
               comment: "{{ ovn_undo_comment | default('', true) }}"
-              protect_running: "{{ ovn_protect_running | default(false) }}"
+              only_own: "{{ ovn_apply_only_own | default(__ovn_production) }}"
+              protect_running: "{{ ovn_protect_running | default(__ovn_production) }}"
               allow_interruptions: "{{ ovn_allow_interruptions | default([], true) }}"
               changes: "{{ __ovn_undo.changes }}"
             defaults:

@@ -85,14 +85,17 @@
     export_not_recreatable: An export has a row that `topology` would refuse to create.
     export_omits_rows: An export with `roots` omits rows that the exported ones depend on.
     list_without_value: A list in a document has no value, which removes its rows.
+    manual_edit_undone: A change undoes an edit that was made outside the documents.
     owner_in_other_repository: A task takes an owner over from another repository.
     owner_without_directory: An owner of this repository has rows, but no directory.
     port_names_reused: New ports have the names of another owner's ports that were removed while they were up.
     prune_breaks_reference: "`prune` removes a row that a row of another owner refers to."
     prune_removes_drop_rules: "`prune` removes rules that drop or reject."
     rows_not_reset: "`exact` does not reset rows that belong to nobody or to another owner."
+    stale_checkout: A run reverts a change that its Git checkout does not contain.
     undo_reverts_later_changes: A rollback also reverts later changes.
     undo_skips_other_owners: A rollback skips rows that belong to another owner now.
+    undone_change_repeated: A run repeats a change that was rolled back.
     unowned_rows_kept: The owner's rows contain rows without an owner.
 - title: Networks
   codes:
@@ -106,17 +109,18 @@
     dns_without_edns: This OVN release does not answer DNS queries with EDNS.
     exception_without_effect: An `except` entry does not have the intended effect.
     floating_ip_hides_routed_address: External clients cannot use the routed address of a workload with a floating IP.
+    flooded_packets_rejected: A workload without port security makes OVN reject the packets of its neighbors.
     gateway_lacks_physical_network: A gateway chassis lacks the physical network of its uplink.
     gateways_fail_together: With only two chassis, an uplink stops if either one fails.
     groups_allow_nothing: The security groups of a workload only drop or reject.
     key_without_value: A key has no value, so its default applies.
     listener_unusable: The rules let no client use a load balancer or forward.
     load_balancer_not_allowed: A rule does not allow the load balancer or forward that it seems to allow.
+    mtu_lowered: The tunnels of a chassis lower the MTU of a subnet.
     network_loss: A change removes workloads, addresses or protections.
     physical_network_shared: Subnets of several networks are in one VLAN.
     physical_network_unmapped: No chassis has a physical network.
     raw_route_open: A route in `document` opens a prefix to the physical network.
-    routed_subnets_overlap: Two networks route overlapping subnets on one uplink.
     rule_misses_alias: A rule covers a workload's own address, but not its floating IP or shared address.
     rule_misses_ip_version: A rule names the addresses of only one IP version.
     rule_misses_unknown_addresses: A rule names a guest that can use addresses which OVN does not know.
@@ -156,6 +160,7 @@
     filter_not_extended: The filter of a database host may not refuse new chassis.
     host_outside_group: A host is not in the inventory group of its role.
     listener_elsewhere: A server does not listen on the address that the other roles use.
+    port_on_other_chassis: "`vif` attaches a port that is running on another chassis."
     server_unresponsive: A database server does not respond to its leader, and is restarted.
     unknown_group: An inventory group has almost the name of an OVN group.
     unknown_variable: A variable has almost the name of an OVN variable.

@@ -8,6 +8,7 @@ surveys:
     - {variable: ovn_owner, question_name: "Owners, separated by commas, if not all", type: text, required: false}
     - {variable: ovn_apply_digest, question_name: Digest of the reviewed change, type: text, required: false}
     - {variable: ovn_allow_interruptions, question_name: Running workloads that may be interrupted, type: text, required: false}
+    - {variable: ovn_allow_reverts, question_name: Commits that an outdated revision may revert, type: text, required: false}
     - {variable: ovn_apply_comment, question_name: Comment for the history, type: text, required: false}
     - {variable: ovn_apply_prune_limit, question_name: Maximum number or percentage of rows to remove, type: text, required: false, min: 1}
   backup:

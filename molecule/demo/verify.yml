@@ -24,7 +24,7 @@
   tasks:
     - name: Follow the tutorial
       ansible.builtin.command:
-        cmd: tools/demo tutorial python tests/support/guides/tutorial.py docs/guides/tutorial.md
+        cmd: tools/demo tutorial python tests/support/guides/tutorial.py docs/guides/tutorial.md molecule/demo/mistakes.md
         chdir: *checkout
       register: lab_tutorial
       changed_when: true

@@ -32,11 +32,13 @@
               order: "{{ ovn_owners | default([], true) }}"
               selected: "{{ ovn_owner | default([], true) }}"
               user: "{{ __ovn_user }}"
+              revision: "{{ awx_project_revision | default('', true) }}"
               settings: "{{ __ovn_shared_settings | combine(__ovn_selection, __ovn_settings | default({})) }}"
           vars:
             __ovn_selection: # in a survey of AWX, an empty answer selects all owners
               ovn_owner: "{{ ovn_owner | default(false, awx_job_id is defined) }}"
               ovn_owners: "{{ ovn_owners | default(false, awx_job_id is defined) }}"
+              ovn_documents_refuse_templates: "{{ ovn_documents_refuse_templates | default(__ovn_production) }}"
           register: __ovn_repository
           run_once: true
 

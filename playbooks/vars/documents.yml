@@ -13,6 +13,9 @@ __ovn_shared_settings:
   ovn_northbound: "{{ ovn_northbound | default({}) }}"
   ovn_southbound: "{{ ovn_southbound | default({}) }}"
   ovn_documents_site: "{{ ovn_documents_site | default(false) }}"
+  ovn_production: "{{ __ovn_production }}"
+
+__ovn_production: "{{ ovn_production | default(false) }}" # the default of all guards
 
 # The options of all calls of the repository_step module.
 __ovn_topology: >-

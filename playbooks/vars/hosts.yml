@@ -26,8 +26,9 @@ __ovn_sets_ipsec: >-
      or groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | selectattr('ovn_ipsec', 'defined') | list | length > 0 }}
 
 __ovn_has_ca_copies: >-
-  {{ ovn_pki_ca_copies | default(false) | bool
-     or groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | map(attribute='ovn_pki_ca_copies', default=false) | map('bool') is any }}
+  {{ ovn_pki_ca_copies | default(ovn_production | default(false)) | bool
+     or groups['ovn_central'] | default([]) | map('extract', hostvars | default({}))
+        | map(attribute='ovn_pki_ca_copies', default=ovn_production | default(false)) | map('bool') is any }}
 
 # The end of a pattern that excludes the hosts of tasks/unreachable.yml.
 __ovn_not_unreachable: "{{ ':!ovn_unreachable' if 'ovn_unreachable' in groups else '' }}"
@@ -35,3 +36,7 @@ __ovn_not_unreachable: "{{ ':!ovn_unreachable' if 'ovn_unreachable' in groups el
 # Every play that runs a role needs this. The playbooks gather the facts themselves, and have their own plays for the steps that concern other hosts, because
 # they skip the roles of unchanged hosts.
 __ovn_in_playbook: true
+
+# The hosts whose differences can concern the other chassis of the site.
+__ovn_registry_readers: >-
+  {{ [] if __ovn_central_result.first | default(false) else __ovn_chassis_differing.chassis | default([]) + __ovn_central_result.firewall | default([]) }}

@@ -12,6 +12,7 @@ from __future__ import annotations
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic, condensed
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import warn_at_once
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.list_action import ComparisonAction
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import plan
 
@@ -24,7 +25,7 @@ class ActionModule(ComparisonAction):
         result: dict[str, Any] = super().run(tmp, task_vars)
         # Without display_ok_hosts, Ansible hides the warnings of an unchanged task. It prints none twice.
         for warning in condensed(Diagnostic(**record) for record in result.get("diagnostics", ())):
-            self._display.warning(warning.line)
+            warn_at_once(self._display, warning.line)
         settings = self._task.args.get("settings") or {}
         if not result.get("complete", True) and settings.get("state") != "absent":
             problems = plan("chassis_plan", (task_vars or {})["ansible_facts"], settings)["problems"]

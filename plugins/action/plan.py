@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import warn_at_once
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import FILES, plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.playbook_warnings import (
@@ -71,7 +72,7 @@ class ActionModule(ActionBase):
             # at once, since each call passes a queue between processes
             self._display.display("\n".join("  " + " ".join(note.splitlines()) for note in notes))
         for line in warnings.lines:
-            self._display.warning(" ".join(line.splitlines()))
+            warn_at_once(self._display, " ".join(line.splitlines()))
         result.update(planned, diagnostics=warnings.records)
         if planned.get("refusals") and options["refuse"]:
             result.update(failed=True, msg="\n".join([options["refusal"], *planned["refusals"]]))

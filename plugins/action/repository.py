@@ -15,13 +15,17 @@ from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import lookup_loader
 from ansible_collections.northbound.ovn.plugins.module_utils._base.acceptance import Acceptance
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import extra_variables
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import (
+    extra_variables,
+    warn_at_once,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.playbook_warnings import (
     ShownWarnings,
     read_acceptance,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun, ApplySettings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import find_drift
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.hop_probes import probes
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.settings import (
     document_networks,
     document_settings,
@@ -36,7 +40,6 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.si
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.slips import hidden_approval, near_misses
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.undo import UndoSettings, undo
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.uplink_probes import probes
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.screen import is_read_by_people
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.summary_first import show_summary
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import make_printable
@@ -117,7 +120,8 @@ class ActionModule(ActionBase):
         given = options["given"]
         site = DocumentSite(self, content["run"], content["documents"], options["defaults"])
         check = bool(self._task.check_mode)
-        for note in content["notes"]:
+        probed = options["probed"] or {}
+        for note in () if probed else content["notes"]:
             self.add_warning(Diagnostic(**note), in_answer=True)
 
         unmet = []
@@ -126,25 +130,23 @@ class ActionModule(ActionBase):
             answer = find_drift(site, **given)
         elif options["step"] == "undo":
             answer = undo(site, UndoSettings(check=check, **given))
-        elif options["probed"]:
-            answer = ApplyRun(site, ApplySettings(check=check, **given)).answer_after_probes(**options["probed"])
         else:
             run = ApplyRun(site, ApplySettings(check=check, **given))
-            answer = run.answer()
+            answer = run.answer_after_probes(probed["planned"], probed["results"]) if probed else run.answer()
             unmet = [f"{failure['name']}: {failure['summary']}" for failure in run.failures]
             pending = run.pending
 
         warnings = ShownWarnings.of(self._diagnostics, acceptance)
-        for line in warnings.lines:  # without display_ok_hosts, Ansible hides those in the result of an unchanged task
-            self._display.warning(line)
-        notes = [*ShownWarnings.of(self._repeated, acceptance).lines, *warnings.accepted]
+        for line in warnings.lines:
+            warn_at_once(self._display, line)
+        notes = [*probed.get("lines", ()), *ShownWarnings.of(self._repeated, acceptance).lines, *warnings.accepted]
         hosts = self._variables["groups"].get("ovn_chassis", [])
 
         return {
             **make_printable({**answer._asdict(), "lines": [*answer.lines, *notes], "unmet": unmet}),
             "changed": answer.changed or bool(self._diffs),  # Ansible shows only the diff of a change
             "pending": pending,
-            "probes": list(probes(pending.get("uplinks", ()), hosts, self._variables["hostvars"])),
+            "probes": list(probes(pending.get("next_hops", ()), hosts, self._variables["hostvars"], check)),
             "diff": self._diffs,
             "warnings": self._warnings_of_ansible,
             "diagnostics": warnings.records,

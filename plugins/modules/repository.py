@@ -39,8 +39,8 @@ options:
     type: dict
     default: {}
   probed:
-    description: For a second call of V(apply), the result of the first one as C(first_step), and the
-      C(results) of RV(probes).
+    description: For a second call of V(apply), the RV(pending) result of the first one as C(planned), its C(lines), and
+      the C(results) of RV(probes).
     type: dict
 extends_documentation_fragment:
   - northbound.ovn._attributes
@@ -74,11 +74,11 @@ failure:
   returned: unless O(step=read)
   type: str
 pending:
-  description: The written change, if its uplinks must still be probed.
+  description: The reviewed change, if its next hops must be probed before it is written.
   returned: unless O(step=read)
   type: dict
 probes:
-  description: The gateway chassis that must probe them, each with its queries.
+  description: The chassis that must probe them, each with its queries.
   returned: unless O(step=read)
   type: list
   elements: dict

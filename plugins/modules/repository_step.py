@@ -30,10 +30,9 @@ options:
     description:
       - V(review) plans the changes and tests them in a sandbox. V(compare) plans them, and lists the rules of others.
       - V(write) writes them, tests the site, and rolls back after a failure. In check mode, it only reviews.
-      - V(roll_back) restores the state before O(written).
       - V(find_backups) looks for the backups of the owners' last changes.
     type: str
-    choices: [review, compare, write, roll_back, find_backups]
+    choices: [review, compare, write, find_backups]
     required: true
   owners:
     description: The owners, in the order to plan them.
@@ -66,9 +65,10 @@ options:
     type: list
     elements: str
     default: []
-  written:
-    description: For O(step=roll_back), the RV(outcome) of V(write).
+  sources:
+    description: For O(step=write), the Git commit of each owner's document.
     type: dict
+    default: {}
   prune_limit:
     description: As in M(northbound.ovn.topology), for each owner.
     type: str
@@ -131,11 +131,10 @@ def write(task: RepositoryTask) -> dict[str, Any]:
 
     if task.module.check_mode:
         return review(task)
-    change = SiteChange(task)
-    return change.run() if task.params["step"] == "write" else change.roll_back()
+    return SiteChange(task).run()
 
 
-STEPS = {"review": review, "compare": compare, "write": write, "roll_back": write, "find_backups": find_backups}
+STEPS = {"review": review, "compare": compare, "write": write, "find_backups": find_backups}
 
 
 def main() -> None:
@@ -153,7 +152,7 @@ def main() -> None:
             "digests": NAMES,
             "test": {"type": "dict"},
             "ports": NAMES,
-            "written": {"type": "dict"},
+            "sources": {"type": "dict", "default": {}},
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
         }
     )

@@ -70,6 +70,10 @@ changes:
       description: User who made the change.
       returned: success
       type: str
+    commit:
+      description: Git commit of the document, if the C(apply) playbook has made the change.
+      returned: success
+      type: str
     comment:
       description: Comment of the task; empty if it had none.
       returned: success
@@ -104,7 +108,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ow
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, northbound, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
-FIELDS = ("owner", "user", "comment", "digest", "counts", "host", "backup_file")
+FIELDS = ("owner", "user", "comment", "commit", "digest", "counts", "host", "backup_file")
 
 
 def main() -> None:

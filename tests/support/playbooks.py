@@ -28,6 +28,7 @@ def ansible(directory: Path) -> dict[str, str]:
         "ANSIBLE_HOME": str(directory / "ansible"),
         "ANSIBLE_NOCOLOR": "true",
         "ANSIBLE_PIPELINING": "true",
+        "PYTHONUNBUFFERED": "1",  # a test can read the log while the playbook runs
     }
 
 

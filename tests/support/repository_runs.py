@@ -47,30 +47,43 @@ class RepositoryRuns:
         self.test_options: Mapping[str, Any] = {}
         self.before_write: Optional[Callable[[], object]] = None
         self.warnings: list[str] = []
+        self.repeated: list[str] = []  # the codes of the warnings in the answer
+        self.checkout: Mapping[str, Any] = {}  # further keys of `document_settings`
 
     def commit(self, *networks: dict[str, Any]) -> None:
         """Add or replace network definitions."""
         self.documents.update({network["name"]: network for network in networks})
 
     def apply(self, fails: Optional[str] = "", **settings: Any) -> RunAnswer:
-        """Run apply. With `fails=None`, the test judges the outcome."""
-        return _expected(ApplyRun(self.site(sorted(self.documents)), replace(DEFAULTS, **settings)).answer(), fails)
+        """Run apply, without a chassis that answers probes. With `fails=None`, the test judges the outcome."""
+        run = ApplyRun(self.site(sorted(self.documents)), replace(DEFAULTS, **settings))
+        answer = run.answer()
+        return _expected(run.answer_after_probes(run.pending, []) if run.pending else answer, fails)
 
     def drift(self, fails: str = "") -> RunAnswer:
         """Run drift."""
         return _expected(find_drift(self.site(sorted(self.documents)), "", []), fails)
 
-    def undo(self, *owners: str, fails: str = "") -> RunAnswer:
+    def undo(self, *owners: str, fails: str = "", only_own: bool = True) -> RunAnswer:
         """Run undo."""
         search = run_module("repository_step", {**self.options, "step": "find_backups", "owners": owners})
         changes = undo_host({"central": search})["changes"]
-        settings = UndoSettings(check=False, diff=False, digest="", wait="none", comment="", changes=changes)
+        settings = UndoSettings(
+            check=False, diff=False, digest="", wait="none", comment="", changes=changes, only_own=only_own
+        )
         return _expected(undo(self.site(list(owners)), settings), fails)
 
     def site(self, owners: list[str]) -> DocumentSite:
         """Start a run for some owners."""
         self.warnings = []
-        run = {"owners": owners, "existing": owners, "is_partial": False, "user": "test"}
+        self.repeated = []
+        run = {
+            **self.checkout,
+            "owners": owners,
+            "existing": owners,
+            "is_partial": False,
+            "user": self.checkout.get("user", "test"),
+        }
         texts = {owner: json.dumps(document) for owner, document in self.documents.items()}
         return DocumentSite(self, run, texts, {"topology": self.options, "reachability": self.test_options})
 
@@ -94,6 +107,8 @@ class RepositoryRuns:
     def add_warning(self, warning: Diagnostic, in_answer: bool = False) -> None:
         """Keep a warning."""
         self.warnings.append(warning.text)
+        if in_answer:
+            self.repeated.append(warning.code)
 
 
 def _expected(answer: RunAnswer, fails: Optional[str]) -> RunAnswer:

@@ -127,7 +127,7 @@ class Code(Enum):
     )
     NO_INGRESS_FILTER = "no_ingress_filter", Trait.HARMLESS | Trait.PACKETS_CAN_PASS
     PORT_BLOCKED = "port_blocked", Trait.NOT_UP_TO_THE_HOST
-    PORT_MOVES = "port_moves", Trait.PACKETS_CAN_PASS | Trait.NOT_UP_TO_THE_HOST
+    PORT_MOVES = "port_moves", Trait.TOLD_ONCE | Trait.PACKETS_CAN_PASS | Trait.NOT_UP_TO_THE_HOST
 
     # Tunnels
     NO_TUNNEL = "no_tunnel"

@@ -30,6 +30,7 @@ LOAD_BALANCERS = "northbound.ovn:load_balancers"  # those of the peer that the n
 OFFERED = "northbound.ovn:offered"  # the own load balancers that the peer can use
 
 DHCP_SERVERS = "northbound.ovn:dhcp_servers"  # of a subnet's switch, if they are the physical network's
+NEXT_HOPS = "northbound.ovn:next_hops"  # of a physical subnet's switch: the gateways of its guests
 
 # Of a workload's port.
 ROUTES = "northbound.ovn:routes"
@@ -62,6 +63,7 @@ KEYS = frozenset(
         FLOATING_IPS,
         GATEWAYS,
         DHCP_SERVERS,
+        NEXT_HOPS,
         MTU,
         DNS,
         DOMAIN,

@@ -92,8 +92,8 @@ def summarize_network(client: Client, plan: TreePlan) -> list[str]:
 
 
 def interruptions_of_network(params: dict[str, Any], client: Client, plan: TreePlan) -> list[Interruption]:
-    """Return the running workloads that the change of a network, or its rollback, interrupts."""
-    if not plan.ownership.owner or not (plan.ownership.derived or plan.ownership.restored):
+    """Return the running workloads of a network that a change interrupts, whatever kind of document makes it."""
+    if not plan.ownership.owner:
         return []
     from .._manage.network.changes.interruptions import find_interruptions
 

@@ -104,6 +104,7 @@ def _variables(path: Path, site: ScratchSite) -> dict[str, Any]:
         "ovn_documents_backup_dir": str(path / "backups"),
         "ovn_documents_site": False,
         "ovn_apply_probe_uplinks": False,
+        "ovn_apply_refuse_stale": False,  # a pipeline applies the target branch first
     }
 
 

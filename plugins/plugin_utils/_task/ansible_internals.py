@@ -8,6 +8,7 @@ tests/integration/task/test_ansible_internals.py runs each of them on unpatched 
 
 from __future__ import annotations
 
+import contextvars
 import signal
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -136,3 +137,11 @@ class TimeLimitedAction(ActionBase):
     def _transfer_file(self, local_path: str, remote_path: str) -> Any:
         with _limited_to(self._seconds):
             return super()._transfer_file(local_path, remote_path)
+
+
+def warn_at_once(display: Any, line: str) -> None:
+    """Print a warning, also if `display_ok_hosts` is off.
+
+    Since ansible-core 2.19, a context variable moves a task's warnings into its result, which the callback can hide.
+    """
+    contextvars.Context().run(display.warning, line)

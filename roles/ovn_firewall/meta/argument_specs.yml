@@ -16,9 +16,9 @@ argument_specs:
             address.
           - V(unlisted) also blocks all other hosts, unless they are in a group that needs the port, in O(ovn_firewall_clients) or in O(ovn_firewall_sites).
           - V(nobody) removes the deny rules.
+          - The default is V(chassis), or V(unlisted) with C(ovn_production).
         type: str
         choices: [chassis, unlisted, nobody]
-        default: chassis
       ovn_firewall_chassis:
         description:
           - Addresses and networks of the chassis. Defaults to the management and tunnel addresses of all hosts in the C(ovn_chassis) group.
@@ -41,6 +41,7 @@ argument_specs:
         elements: str
         default: []
       # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
+      ovn_production: {type: bool, description: "Whether to use the production settings as defaults."}
       ovn_ipsec: {type: bool, description: "Shared variable. Whether the tunnels are encrypted."}
       ovn_manage_firewall: {type: bool, description: "Shared variable. Whether to open OVN's ports in firewalld or ufw. Defaults to V(false)."}
       ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}

@@ -47,9 +47,10 @@ argument_specs:
             or enabled.
           - The variable has no effect on hosts in the C(ovn_chassis) group, where both programs are already installed. V(false) does not uninstall the
             programs.
+          - The default is V(false), or V(true) with C(ovn_production).
         type: bool
-        default: false
       # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
+      ovn_production: {type: bool, description: "Whether to use the production settings as defaults."}
       ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS. Defaults to V(true)."}
       ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key. Defaults to V(/etc/ovn/tls/key.pem)."}
       ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate. Defaults to V(/etc/ovn/tls/cert.pem)."}

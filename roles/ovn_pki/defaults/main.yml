@@ -29,7 +29,7 @@ ovn_pki_renew_days: 30
 
 # The CA: on a managed host, never on the controller.
 ovn_pki_ca_host: "{{ groups['ovn_central'] | default([]) | first | default('') }}"
-ovn_pki_ca_copies: false # whether every central host has a copy
+ovn_pki_ca_copies: "{{ ovn_production | default(false) | bool }}" # whether every central host has a copy
 ovn_pki_ca_directory: /etc/ovn/pki
 ovn_pki_ca_common_name: OVN CA
 ovn_pki_ca_days: 3650

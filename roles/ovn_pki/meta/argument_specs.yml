@@ -73,8 +73,8 @@ argument_specs:
         description:
           - Whether every central host keeps a copy of the CA, including its key.
           - The role signs with a copy while O(ovn_pki_ca_host) is unreachable or has lost the CA.
+          - The default is V(false), or V(true) with C(ovn_production).
         type: bool
-        default: false
       ovn_pki_import_ca_cert:
         description:
           - Path to an existing CA certificate on O(ovn_pki_ca_host). The role imports this CA instead of creating one, so that existing certificates remain
@@ -102,6 +102,7 @@ argument_specs:
         type: int
         default: 3650
       # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
+      ovn_production: {type: bool, description: "Whether to use the production settings as defaults."}
       ovn_address: {type: str, description: "Shared variable. Management address of the host. For database hosts and relays, set it in the inventory."}
       ovn_system_id: {type: str, description: "Shared variable. Chassis name, and the common name in the host's certificate."}
       ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key. Defaults to V(/etc/ovn/tls/key.pem)."}

@@ -14,9 +14,9 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.guides.pipelines import run
+from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 
-pytestmark = pytest.mark.nightly
 EXAMPLE = ROOT / "examples" / "repository"
 
 
@@ -32,6 +32,7 @@ def _repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return repository
 
 
+@pytest.mark.nightly
 def test_gitlab(repository: Path) -> None:
     """The merge request adds a workload."""
     network = repository / "documents/shop/network.yml"
@@ -44,6 +45,7 @@ def test_gitlab(repository: Path) -> None:
     assert "web-2" in page
 
 
+@pytest.mark.nightly
 def test_github(repository: Path) -> None:
     """The rule for the database has a wrong port."""
     network = repository / "documents/shop/network.yml"
@@ -56,16 +58,16 @@ def test_github(repository: Path) -> None:
     assert "3306" in (repository / "changes.txt").read_text()
 
 
+@pytest.mark.slow
 def test_quiet_output(repository: Path) -> None:
     """The example's ansible.cfg hides the tasks that change nothing, but no progress, warning or answer."""
-    play = yaml.safe_load((repository / "test.yml").read_text())[:2]
-    play.append({"ansible.builtin.import_playbook": "northbound.ovn.drift"})
-    (repository / "quiet.yml").write_text(yaml.safe_dump(play))
     network = repository / "documents/shop/network.yml"
     network.write_text(re.sub(r"(?m)^  dns: .*\n", "", network.read_text()))
-    output = run(repository, "ansible-playbook quiet.yml -e ovn_scratch_dir=$PWD/.site")
-    assert "\nok: " not in output
-    assert "\nskipping: [" not in output
-    assert "  Writing the change" in output
-    assert "  The Northbound matches the documents of crm, shop." in output
-    assert "[dns_server_not_set]" in run(repository, "ansible-playbook quiet.yml -e ovn_scratch_dir=$PWD/.site 2>&1")
+    call = ["test.yml", "-e", f"ovn_scratch_dir={repository}/.site", "-e", "{ovn_expectations: []}"]
+    for answer in ("  Writing the change", "  The Northbound matches the documents"):
+        [(status, output)] = run_playbooks(repository, [call])
+        assert status == 0, output
+        assert "\nok: " not in output
+        assert "\nskipping: [" not in output
+        assert answer in output
+        assert "[dns_server_not_set]" in output

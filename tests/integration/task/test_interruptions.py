@@ -6,17 +6,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.repository_runs import DEFAULTS, RepositoryRuns
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 
@@ -126,41 +124,58 @@ def test_recipe_for_a_new_provider_range(site: Networks) -> None:
     assert (unpinned["changed"], unpinned["addresses"]["workloads"]) == (False, inside)
 
 
-@pytest.mark.parametrize(
-    ("edit", "answering", "words"),
-    [
-        ({"gateway": "192.0.2.253/24"}, ["old"], "the change was rolled back"),
-        ({"network": "pubilc"}, ["old"], "the change was rolled back"),
-        ({"vlan": 20}, ["old", "new"], "192.0.2.254 in VLAN 20 of public answers"),
-        ({"vlan": 20}, [], "neither does the old one"),
-        ({"vlan": 20}, None, "could not be tested"),
-    ],
-)
-def test_verdicts_of_probes(
-    runs: RepositoryRuns, site: Networks, edit: dict[str, Any], answering: Any, words: str
-) -> None:
-    """The demo scenario sends the real probes."""
-    runs.commit(shop(uplink={**UPLINK, **edit}))
-    assert "Not tested in this run: the next hop" in str(runs.apply(check=True).lines)
-    run = ApplyRun(runs.site(["shop"]), replace(DEFAULTS, wait="sb"))
-    first_step = {"lines": run.answer().lines, "pending": run.pending}
-
-    replies = {}
-    for age in () if answering is None else ("old", "new"):
-        query = HopQuery(**run.pending["uplinks"][0][age])
-        macs = ["02:00:00:00:00:01"] if age in answering else []
-        replies[query.key] = {"macs": macs, "interfaces": ["eth1"] if query.network == "public" else []}
-    answer = run.answer_after_probes(first_step, [{"observed": {"uplinks": {"replies": replies}}}])
-
-    assert words in str(answer.lines)
-    differs = run_module("network", {**site.remotes, **shop()}, check=True, warnings=True)["changed"]
-    assert differs is not bool(answer.failure)
+def test_empty_document_removes_a_running_workload(runs: RepositoryRuns) -> None:
+    runs.documents["shop"] = {}
+    runs.apply("db-1 on gw1: it is removed", protect_running=True)
 
 
-def test_answer_names_what_was_not_probed(runs: RepositoryRuns) -> None:
-    for vlan in (20, 21):
-        lab = {"name": "lab", "subnets": {"lan": {"cidr": "10.9.0.0/24", "physical": "storage", "vlan": vlan}}}
-        runs.commit(lab, shop(uplink={**UPLINK, "vlan": vlan}))
-        lines = runs.apply(wait="sb", probe_uplinks=False).lines
-    assert "Not tested in the physical network: the subnet lan of lab." in lines
-    assert "Not tested in this run: the next hop 192.0.2.254 in VLAN 21 of public for shop." in lines
+def test_stricter_link_local_addresses(site: Networks) -> None:
+    subnet = {"cidr": ["10.1.1.0/24", "fd00:1::/64"]}
+    site.apply(shop(subnets={"main": subnet}))
+    site.apply(shop(subnets={"main": {**subnet, "link_local": "eui64"}}), warns="db-1 on gw1: it loses IPv6 unless")
+
+
+def test_backend_without_egress_rules_keeps_its_uplink(site: Networks) -> None:
+    def website(*backends: str) -> dict[str, Any]:
+        return shop(
+            workloads={"db-1": {"groups": ["db"]}, "stopped": {"groups": ["db"]}},
+            security_groups={"db": [{"direction": "ingress"}]},
+            load_balancers={"website": {"port": 80, "to": {"workloads": list(backends)}}},
+        )
+
+    site.sb.ctl("lsp-bind", "stopped", "gw2")
+    run_module("network", {**site.remotes, **website("db-1", "stopped")}, warnings=True)
+    result = site.apply(website("stopped"), warns="no longer a backend")
+    assert [entry["code"] for entry in result["interruptions"]] == ["backend"]
+
+
+def test_last_workload_of_the_third_chassis(runs: RepositoryRuns, site: Networks) -> None:
+    runs.commit(shop(), team("crm"))
+    runs.apply(wait="sb")
+    site.sb.ctl("lsp-bind", "crm-1", "elsewhere")
+    site.sb.ctl("set", "Port_Binding", "crm-1", "up=true")
+    site.nb.ctl("--wait=sb", "sync")
+    wait_for(lambda: "uuid" in str(site.sb.rows("HA_Chassis_Group")[0]["ref_chassis"]), "the gateways monitor it")
+
+    runs.commit({"name": "crm", "state": "absent"})
+    runs.apply(check=True)
+    (warning,) = [text for text in runs.warnings if "stops if either gw1 or gw2 fails" in text]
+    assert "shop-to-uplink" in warning
+
+
+def test_refusal_names_the_chassis_with_a_small_mtu(runs: RepositoryRuns, site: Networks) -> None:
+    site.sb.ctl("set", "Chassis", "elsewhere", 'other_config:ovn-cms-options="northbound.ovn:underlay_mtu=1400"')
+    runs.commit(shop())
+    runs.apply("its MTU drops to 1342", protect_running=True)
+    assert "the tunnels of elsewhere leave only 1342" in str(runs.warnings)
+    assert runs.repeated == ["mtu_lowered"]
+
+
+def test_answer_names_the_rule_of_a_peer_that_loses_its_group(runs: RepositoryRuns) -> None:
+    rules = {"db": [{"direction": "ingress", "from": {"group": "shop/db"}}]}
+    peers = {"crm": {"cidr": "10.1.0.0/24"}}
+    runs.commit(shop(peers=peers), team("crm", security_groups=rules, peers={"shop": {"cidr": "10.1.1.0/24"}}))
+    runs.apply()
+    runs.commit(shop(peers=peers, security_groups={"sql": []}))
+    runs.apply(check=True)
+    assert "peer_group_missing" in runs.repeated

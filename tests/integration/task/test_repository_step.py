@@ -157,6 +157,25 @@ def test_part_of_a_reviewed_change(runs: RepositoryRuns) -> None:
     runs.apply("only a part of the reviewed change", digest=digest)
 
 
+def test_part_of_a_change_that_was_undone(runs: RepositoryRuns) -> None:
+    runs.commit(network("blue"), network("red"))
+    runs.apply()
+    runs.commit(network("blue", www={}), network("red", mail={}))
+    digest = runs.apply(check=True).artifacts["ovn_apply_digest"]
+    runs.apply(digest=digest)
+    runs.undo("blue", "red")
+    runs.commit(network("red"))
+    runs.apply("only a part of the reviewed change", digest=digest)
+
+
+def test_only_directory_is_renamed(runs: RepositoryRuns) -> None:
+    runs.commit(network("blue"))
+    runs.apply()
+    runs.documents = {"red": network("red")}
+    runs.apply()
+    assert "it is unknown whether they are left over" in runs.drift().lines[-1]
+
+
 def test_check_finds_an_unusable_backup_directory(runs: RepositoryRuns) -> None:
     runs.commit(network("blue"))
     runs.backups.write_text("")

@@ -3,11 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Do what a page of the documentation says, and compare the output with the page.
 
-    python tutorial.py PAGE
+    python tutorial.py PAGE [FURTHER_PAGE]
 
 A block that begins with "# NAME" is a file, and one with "# at the end of NAME" extends it. Each line of a shell block
 is a command, which must succeed unless it ends with "# fails". The lines of a string block must be in the output of the
-shell block before it; "..." stands for any text. "~/" is a temporary directory.
+shell block before it; "..." stands for any text. "~/" is a temporary directory. The further page
+runs before the last block, which cleans up.
 """
 
 from __future__ import annotations
@@ -18,6 +19,7 @@ import shlex
 import subprocess
 import sys
 import tempfile
+from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -107,11 +109,13 @@ class Shell:
         self.run(f"cat {redirection} {shlex.quote(file.name)}", file.content)
 
 
-def follow(page: Path, shell: Shell) -> None:
+def follow(page: Path, shell: Shell, further_pages: Sequence[Path] = ()) -> None:
     """Follow a page to its end, and then exit with all lines of output that differ."""
     output = ""
     missing = []
-    for block in blocks_of(page):
+    blocks = blocks_of(page)
+    blocks[-1:-1] = [block for further in further_pages for block in blocks_of(further)]
+    for block in blocks:
         file = file_of(block)
         if file:
             shell.write(file)
@@ -127,4 +131,4 @@ def follow(page: Path, shell: Shell) -> None:
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as directory:
-        follow(Path(sys.argv[1]), Shell(Path(directory)))
+        follow(Path(sys.argv[1]), Shell(Path(directory)), [*map(Path, sys.argv[2:])])

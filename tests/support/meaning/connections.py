@@ -8,12 +8,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import suppress
 from ipaddress import ip_address
-from itertools import product
+from itertools import chain, product
 from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.tests.support.meaning.generator import PORTS
 from ansible_collections.northbound.ovn.tests.support.meaning.model import (
-    OTHER_ICMP,
     Connection,
     NotStated,
     Outcome,
@@ -30,7 +29,8 @@ _FORGED = 250  # an address of each subnet that no workload has
 SAMPLE_SERVICES = [*(Service("tcp", port) for port in PORTS), Service("udp", 80), Service("icmp")]
 # One service for each set of rules that can match. The last protocol stands for all that no rule names.
 PORT_SERVICES = [Service(protocol, port) for protocol in ("tcp", "udp") for port in (*PORTS, 9, 81, *range(2000, 2006))]
-ALL_SERVICES = [*PORT_SERVICES, Service("icmp"), OTHER_ICMP, Service("gre")]
+_OTHER_ICMP = [Service("icmp", message=message) for message in ((8, 1), (3, 0), (3, 1), (13, 0))]
+ALL_SERVICES = [*PORT_SERVICES, Service("icmp"), *_OTHER_ICMP, Service("gre")]
 
 
 class Arrival(NamedTuple):
@@ -64,8 +64,11 @@ def all_connections(site: Site, services: list[Service]) -> Iterator[Connection]
         targets += network.listeners
     senders = [(None, host) for host in _HOSTS]
     senders += [(workload, source) for workload in site.workloads for source in sources_of(workload)]
-    senders += [(workload, workload.subnet.cidrs[0][_FORGED]) for workload in site.workloads]
-    for (sender, source), (destination, service) in product(senders, targets):
+    forged = [(workload, workload.subnet.cidrs[0][_FORGED]) for workload in site.workloads]
+    to_workloads = [
+        (address, service) for workload in site.workloads for address in workload.own.values() for service in services
+    ]
+    for (sender, source), (destination, service) in chain(product(senders, targets), product(forged, to_workloads)):
         if source.version == destination.version and not (sender and destination in sources_of(sender)):
             yield Connection(sender, source, destination, service)
 

@@ -36,7 +36,8 @@ def random_edit(definition: Options, chance: random.Random) -> Options:
     groups = edited["security_groups"]
     rules = groups[chance.choice(_GROUPS)]
     position = chance.randrange(len(rules))
-    kind = chance.choice(["remove", "copy", "membership"])
+    groups_are_backends = any("group" in given["to"] for given in definition["load_balancers"].values())
+    kind = chance.choice(["remove", "copy"] if groups_are_backends else ["remove", "copy", "membership"])
     if kind == "remove":
         del rules[position]
     elif kind == "copy":
@@ -232,6 +233,8 @@ class _Network:
             rule.update(family="ipv4", type=chance.choice([8, 8, 3]), code=chance.choice([0, 0, 1]))
         if self._sometimes(0.3):
             rule["except"] = [self._end()]
+        elif key == "to" and key not in rule and self._sometimes(0.2):
+            rule["except"] = [self._public(chance.choice([0, 20, 21]))]  # where listeners are
         return rule
 
     def _stateless_rule(self, direction: str) -> Options:

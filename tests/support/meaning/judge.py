@@ -28,6 +28,7 @@ from ansible_collections.northbound.ovn.tests.support.meaning.model import (
     NotStated,
     Outcome,
     Site,
+    View,
 )
 from ansible_collections.northbound.ovn.tests.support.meaning.network import (
     Network,
@@ -173,7 +174,7 @@ class _Trial:
         return (*kind, *((end.subnet.outside[source.version], source.version in end.floating) for end in ends))
 
     def _why_closed(self, connection: Connection) -> tuple[bool, ...]:
-        """Return for each end whether its rules stop the request, and whether a deny rule does."""
+        """Return for each end whether its rules stop the request, whether a deny rule does, and an exception."""
         reasons: list[bool] = []
         for route in self._site.routes(connection)[:1]:
             for end, is_ingress, view in (
@@ -182,6 +183,7 @@ class _Trial:
             ):
                 reasons.append(bool(end) and self._site.passes(end, is_ingress, view) is Outcome.CLOSED)
                 reasons.append(bool(end) and self._site.is_denied(end, is_ingress, view))
+                reasons.append(bool(end) and bool(self._site.allow_rules(end, is_ingress, View(view.seen))))
         return tuple(reasons)
 
     def _prove(self, chance: random.Random) -> None:
@@ -241,12 +243,13 @@ class _Trial:
     def _compare(self, expected: dict[Connection, Outcome], engine: str) -> None:
         """A simulation does not cover replies."""
         least = Outcome.OPEN if engine == "packets" else Outcome.NO_REPLY
-        checks = self._ask([_expectation(connection) for connection in expected], engine)
+        is_closed = {one: set(self._site.outcomes(one).values()) <= {Outcome.CLOSED} for one in expected}
+        checks = self._ask([_expectation(one, "deny" if is_closed[one] else "allow") for one in expected], engine)
         for (connection, outcome), check in zip(expected.items(), checks, strict=True):
             if check["verdict"] in ("unknown", "unresolved") or check["limits"]:
                 agrees = None
             elif check["answered_by"] == engine:
-                agrees = check["passed"] == (outcome >= least)
+                agrees = check["passed"] == (is_closed[connection] or outcome >= least)
             else:
                 agrees = None
             self.verdicts.add(engine, agrees, f"{connection} should be {outcome.name}: {check['summary']}", connection)
@@ -259,10 +262,10 @@ class _Trial:
         return [check for _index, check in sorted({check["expectation"]: check for check in checks}.items())]
 
 
-def _expectation(connection: Connection) -> Options:
+def _expectation(connection: Connection, expect: str) -> Options:
     sender, source, destination, service = connection
     expectation = {
-        "expect": "allow",
+        "expect": expect,
         "from": {"workloads": [sender.name]} if sender else "internet",
         "source": str(source),
         "to": {"addresses": [str(destination)]},

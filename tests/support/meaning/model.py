@@ -28,7 +28,6 @@ from ansible_collections.northbound.ovn.tests.support.meaning.network import (
 _PRIVATE = ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10", "fc00::/7")
 _LOCAL = ("169.254.0.0/16", "127.0.0.0/8", "224.0.0.0/3", "fe80::/10", "ff00::/8")
 _NOT_INTERNET = [ip_network(cidr) for cidr in _PRIVATE + _LOCAL]
-OTHER_ICMP = Service("icmp", 3)  # any message but an echo request
 _CLIENT_PORT = 50000
 _ECHO_REQUEST = {4: 8, 6: 128}
 
@@ -52,7 +51,7 @@ class Connection(NamedTuple):
     service: Service
 
     def __str__(self) -> str:
-        protocol, port = self.service
+        protocol, port, _message = self.service
         return f"{self.sender or 'internet'} ({self.source}) to {self.destination} {protocol}/{port}"
 
 
@@ -116,6 +115,10 @@ class Site:
         if sender.subnet.is_isolated:
             return []
         if sender.subnet.is_physical:
+            if any(
+                _rejects_flooded_packets(other) for other in network.workloads.values() if other.subnet is sender.subnet
+            ):
+                raise NotStated("a known problem: OVN rejects the copy of the packet that it floods to a neighbor")
             if any(self._belongs_to(other, destination) for other in self.networks.values()):
                 raise NotStated("the router of a physical subnet decides")
             return [_plain_route(None, connection)]
@@ -126,7 +129,9 @@ class Site:
         if destination in network.public_addresses():
             return self._to_own_public_address(connection, sender)
         for name, peer in network.peers.items():
-            if any(destination in cidr for cidr in peer.cidrs):
+            listener = self.networks[name].listeners.get((destination, connection.service))
+            is_balanced = listener and listener.subnet and listener.name in peer.load_balancers  # before any route
+            if is_balanced or any(destination in cidr for cidr in peer.cidrs):
                 return self._to_peer(connection, sender, self.networks[name])
         return self._to_outside(connection, sender)
 
@@ -147,15 +152,15 @@ class Site:
         if sender and _has_stateless_rule(sender, service):
             raise NotStated("stateless rules do not work with load balancers")
         inner = service._replace(port=listener.backend_port)
+        if sender in listener.backends and self.is_denied(sender, True, View((source, inner))):
+            return []
         targets = [backend.own[destination.version] for backend in listener.backends]
         aliases = [(destination, service), *((target, inner) for target in targets)]
         excepted_by = [destination, *targets]
         is_of_peer = sender and sender.network is not listener.backends[0].network
         if is_of_peer:
             excepted_by = []  # blocking a peer's load balancer takes a deny rule
-        elif sender and any(
-            self.allow_rules(sender, False, View((target, inner), [], excepted_by)) for target in targets
-        ):
+        elif sender and self._reopens(sender, aliases, excepted_by):
             excepted_by = []  # another rule opens the load balancer, so each backend counts alone
         return [
             Route(
@@ -166,6 +171,16 @@ class Site:
             )
             for backend, target in zip(listener.backends, targets, strict=True)
         ]
+
+    def _reopens(self, sender: Workload, aliases: list[tuple[Address, Service]], excepted_by: list[Address]) -> bool:
+        """Whether a rule names a load balancer or a backend, and excepts neither. Any address set may contain one."""
+        if any(self.allow_rules(sender, False, View(alias, [], excepted_by)) for alias in aliases):
+            return True
+        for rule in _rules_of(sender, is_ingress=False, denies=False):
+            is_excepted = any(self._names(sender.network, rule.excepted, address) for address in excepted_by)
+            if rule.ends and rule.ends.has_address_set and _has_service(rule, *aliases[-1]) and not is_excepted:
+                return True
+        return False
 
     def _to_own_public_address(self, connection: Connection, sender: Workload) -> list[Route]:
         _sender, source, destination, service = connection
@@ -273,7 +288,8 @@ class Site:
             return Outcome.CLOSED
         allowing = self.allow_rules(workload, is_ingress, view)
         if not allowing:
-            is_open = not workload.groups or workload.network.is_audited or is_hairpin
+            is_excepted = bool(self.allow_rules(workload, is_ingress, View(view.seen)))
+            is_open = not workload.groups or workload.network.is_audited or (is_hairpin and not is_excepted)
             return Outcome.OPEN if is_open else Outcome.CLOSED
         if all(rule.is_stateful for rule in allowing):
             return Outcome.OPEN
@@ -370,6 +386,10 @@ def _replies_to_routed_address(receiver: Workload, connection: Connection, is_ba
     return not is_translated
 
 
+def _rejects_flooded_packets(workload: Workload) -> bool:
+    return not workload.has_port_security and bool(workload.groups) and workload.network.has_rejections
+
+
 def _has_stateless_rule(workload: Workload, service: Service) -> bool:
     rules = [rule for group in workload.groups for rule in workload.network.rules[group]]
     return any(not rule.is_stateful and rule.protocol == service.protocol for rule in rules)
@@ -383,11 +403,9 @@ def _rules_of(workload: Workload, is_ingress: bool, denies: bool) -> list[Rule]:
 def _has_service(rule: Rule, address: Address, service: Service) -> bool:
     if rule.version not in (None, address.version) or rule.protocol not in (None, service.protocol):
         return False
-    is_echo_request = service == Service("icmp")
-    if is_echo_request and (rule.icmp_type not in (None, _ECHO_REQUEST[address.version]) or rule.icmp_code):
+    icmp_type, icmp_code = service.message or (_ECHO_REQUEST[address.version], 0)
+    if rule.icmp_type not in (None, icmp_type) or rule.icmp_code not in (None, icmp_code):
         return False
-    if service == OTHER_ICMP:  # it has the type of any allow rule, and that of no deny rule
-        return not rule.denies or rule.icmp_type is None
     return not rule.ports or service.port in rule.ports
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_network
+from itertools import chain
 from typing import Any, NamedTuple
 
 Address = IPv4Address | IPv6Address
@@ -16,10 +17,11 @@ Options = dict[str, Any]
 
 
 class Service(NamedTuple):
-    """A protocol, and for TCP and UDP a destination port. ICMP is an echo request."""
+    """A protocol, and for TCP and UDP a destination port. ICMP is an echo request, unless it has a type and a code."""
 
     protocol: str
     port: int | None = None
+    message: tuple[int, int] | None = None
 
 
 @dataclass(eq=False)
@@ -81,6 +83,7 @@ class Ends:
     workloads: list[Workload] = field(default_factory=list)
     of_peers: list[tuple[str, str]] = field(default_factory=list)
     internet: bool = False
+    has_address_set: bool = False
 
 
 class Rule(NamedTuple):
@@ -110,6 +113,8 @@ class Network:
     def __init__(self, definition: Options, chosen: Options) -> None:
         self.name = definition["name"]
         self.is_audited = definition.get("unmatched", {}).get("action") == "allow"
+        with_action = [definition.get("unmatched", {}), *chain(*definition.get("security_groups", {}).values())]
+        self.has_rejections = any(given.get("action") == "reject" for given in with_action)
         self.router = _by_version(chosen.get("uplink", []))
         self._address_sets = {
             row["name"]: row["addresses"] for row in definition.get("document", {}).get("address_sets", [])
@@ -186,7 +191,6 @@ class Network:
 
     def _rule(self, given: Options) -> Rule:
         ends = given.get("from", given.get("to"))
-        has_address_set = any("address_set" in end for end in _listed(ends or []) if isinstance(end, dict))
         return Rule(
             is_ingress=given["direction"] == "ingress",
             denies=given.get("action", "allow") != "allow",
@@ -196,7 +200,7 @@ class Network:
             icmp_type=given.get("type"),
             icmp_code=given.get("code"),
             version={"ipv4": 4, "ipv6": 6}.get(given.get("family", "")),
-            ends=self._ends(ends) if ends or has_address_set else None,
+            ends=self._ends(ends) if ends else None,
             excepted=self._ends(given.get("except", [])),
         )
 
@@ -227,6 +231,7 @@ class Network:
             ends.cidrs += _cidrs(name)
         elif key == "address_set":
             ends.cidrs += _cidrs(self._address_sets[name])
+            ends.has_address_set = True
         else:
             assert key == "internet", key
             ends.internet = True

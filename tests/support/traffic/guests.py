@@ -120,7 +120,7 @@ class Guest:
     def start_agent(self) -> subprocess.Popen[str]:
         """Start guest_files/agent.py, which ends when its input is closed."""
         enter = ["nsenter", f"--target={self._pid}", "--user", "--net", "--preserve-credentials"]
-        argv = [*enter, sys.executable, str(FILES / "agent.py")]
+        argv = [*enter, sys.executable, str(FILES / "agent.py"), self.name]
         return subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
     def interface(self) -> dict[str, Any]:

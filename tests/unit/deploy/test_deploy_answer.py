@@ -47,3 +47,17 @@ def test_roles_without_a_comparison_may_have_changed_something(run):
 )
 def test_answer(variables, run, text):
     assert text in answer(variables, **run)
+
+
+def chassis(name, *options):
+    return {"name": name, "cms_options": list(options), "is_remote": False, "is_vtep": False}
+
+
+def test_other_chassis_of_the_site():
+    site = {"single_gateways": [], "chassis": [chassis("h1"), chassis("h3", "northbound.ovn:underlay_mtu=1400")]}
+    text = answer({"gateways": site}, chassis_names=["h1"])
+    assert "The underlay of h3 has an MTU of only 1400, against 1500 elsewhere." in text
+    assert "The site has chassis that the inventory lacks: h3." in text
+
+    site["chassis"][1] = chassis("h3")
+    assert "h3" not in answer({"gateways": site}, chassis_names=["h1", "h3"])

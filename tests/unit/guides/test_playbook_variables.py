@@ -159,6 +159,8 @@ NOT_ASKED |= {
     "ovn_documents_site",
     "ovn_documents_repository",
     "ovn_apply_only_own",
+    "ovn_apply_refuse_stale",
+    "ovn_documents_refuse_templates",
     "ovn_protect_running",
     "ovn_apply_probe_uplinks",
     "ovn_drift_trusted",

@@ -62,13 +62,13 @@ def test_nothing_prints_a_warning_without_a_code() -> None:
     """Only the `line` of a diagnostic, and the count of the accepted ones, reach Ansible's functions for warnings."""
     printed = set()
     for text in SOURCES.values():
-        if ".warn" not in text:
+        if ".warn" not in text and "warn_at_once" not in text:
             continue
         for node in python_nodes(text):
             if isinstance(node, ast.Call) and re.search(
-                r"(?i)\.warn$|display(\(\))?\.warning$", ast.unparse(node.func)
+                r"(?i)\.warn$|display(\(\))?\.warning$|^warn_at_once$", ast.unparse(node.func)
             ):
-                printed.add(ast.unparse(node.args[0]))
+                printed.add(ast.unparse(node.args[-1]))
     others = {argument for argument in printed if not argument.endswith(".line")}
     assert others == {"accepted_line(accepted)", "line", "' '.join(line.splitlines())"}  # the lines of `ShownWarnings`
 

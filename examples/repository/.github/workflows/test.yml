@@ -24,7 +24,8 @@ jobs:
           ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site ovn_documents=$work/documents" -e '{ovn_expectations: []}' > "$work/log" ||
             echo "The target branch cannot be applied with this inventory, so all networks are listed as new." > changes.txt
           rm -f overview.html
-          ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" -e '{ovn_expectations: []}' | sed -nE '/^  Page:/d; s/^  ([^ ]+: .*)/\1/p' | tee -a changes.txt
+          ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site" -e '{ovn_expectations: []}' |
+            sed -nE '/^  Page:/d; s/^  ([^ ]+: .*)/\1/p' | tee -a changes.txt
           ansible-playbook test.yml -e "ovn_scratch_dir=$work/.site"
       - uses: actions/upload-artifact@v7
         if: always() # reviewers also need the changes if an expectation fails

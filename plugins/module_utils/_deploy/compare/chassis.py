@@ -152,9 +152,11 @@ def _changed_settings(before: Mapping[str, Any], after: Mapping[str, Any]) -> li
     for name in sorted({*before, *after}):
         old = before.get(name)
         new = after.get(name)
-        if old == new:
+        if old == new or name == "northbound.ovn:ovn-cms-options":  # the role's record of the next key
             continue
-        if old is None:
+        if old is None and name == "ovn-cms-options":  # it is only set for unusual values, such as another MTU
+            differences.append(Difference(DifferenceKind.SETTING_VALUE, name, f"to {new}"))
+        elif old is None:
             differences.append(Difference(DifferenceKind.SETTING_MISSING, name))
         elif new is None:
             differences.append(Difference(DifferenceKind.SETTING_UNWANTED, name))

@@ -9,10 +9,11 @@ import hashlib
 import ipaddress
 import re
 import shutil
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing, suppress
 from typing import Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import InvalidValue, NotFound, OvsdbError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
@@ -20,6 +21,7 @@ from ..._base.ovsdb.poll import wait_until
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_process
 from ..._ovn import mtu
+from ..._ovn.southbound.read import GLOBAL, PRIVATE, native_rows, of_uuid, where
 from ..faults import controller_state
 from ..ovs.controller_status import LocalStatus, southbound_remotes
 from .link import Device
@@ -54,8 +56,12 @@ def with_names(params: Mapping[str, Any]) -> dict[str, Any]:
     return {**params, **{option: value for option, value in names.items() if params[option] is None}}
 
 
-def find_port(run: Run, status: LocalStatus, name: str, tls: Optional[Tls], timeout: float, wait: bool) -> Port:
-    """Read a port in the Southbound of this chassis. Without an MTU of its own, it has that of the tunnels.
+def find_port(
+    run: Run, status: LocalStatus, name: str, tls: Optional[Tls], timeout: float, wait: bool
+) -> tuple[Port, list[Diagnostic]]:
+    """Read a port in the Southbound of this chassis, and return it with the warnings about it.
+
+    Without an MTU of its own, it has that of the tunnels.
 
     :param wait: whether to wait for the port, which ovn-northd may not have written yet.
     :raises NotFound: the port does not exist.
@@ -94,8 +100,29 @@ def find_port(run: Run, status: LocalStatus, name: str, tls: Optional[Tls], time
             if not wait:
                 raise missing
             wait_until(client, exists, lambda: missing)
+        warnings = list(_other_holder(client, name, status.external_ids.get("system-id", "")))
     found[0].mtu = found[0].mtu or str(_tunnel_mtu(run, status))
-    return found[0]
+    return found[0], warnings
+
+
+def _other_holder(client: Client, port: str, own_name: str) -> Iterator[Diagnostic]:
+    """Warn if the port is up on a chassis that still follows the Southbound. `requested-chassis` prevents a fight."""
+    binding = Select("Port_Binding", (("logical_port", "==", port), ("up", "==", True)), ("chassis", "options"))
+    for row in native_rows(client, binding)[0]:
+        if not row["chassis"] or row["options"].get("requested-chassis"):
+            continue
+        for holder in native_rows(client, of_uuid(Select("Chassis", (), ("name",)), row["chassis"]))[0]:
+            name = holder["name"]
+            if name == own_name:
+                continue
+            (settings,), reports = native_rows(client, GLOBAL, where(PRIVATE, "name", name))
+            if any(report["nb_cfg"] >= settings["nb_cfg"] for report in reports):
+                yield Diagnostic(
+                    "port_on_other_chassis",
+                    port,
+                    f"is running on {name}, so both hosts take it from each other, and its connections fail",
+                    f"unless {name} is down, remove the interface there or here with state=absent",
+                )
 
 
 def _tls_of_controller(run: Run) -> Tls:

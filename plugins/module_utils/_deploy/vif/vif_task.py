@@ -205,7 +205,7 @@ class VifTask:
         """Create an internal interface with the settings of its port."""
         status = controller_status.local_status(self.client)
         try:
-            port = vif_port.find_port(
+            port, warnings = vif_port.find_port(
                 self.run, status, vif.iface_id, tls, self.params["timeout"], wait=not self.check_mode
             )
         except NotFound as missing:
@@ -214,6 +214,7 @@ class VifTask:
             consequence = "The task fails unless an earlier one creates the port; the diff lacks its settings."
             self.show_warnings([Diagnostic("row_assumed", "", f"{missing.message}. {consequence}")])
             return self._plug(vif)
+        self.show_warnings(warnings)
         result = self._plug(replace(vif, link=vif_port.complete(vif.link, port, vif.iface_id)))
         return self._with_resolver(vif, port, result)
 

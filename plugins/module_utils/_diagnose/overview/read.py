@@ -13,17 +13,16 @@ from typing import NamedTuple, Optional, Union
 from ..._base.ovsdb.client import MANY, Client, Select
 from ..._base.ovsdb.schema import is_uuid
 from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, Switch
-from ..._manage.address_conflicts.rows import BALANCER, COLUMNS, POLICY, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Table
+from ..._manage.address_conflicts.rows import BALANCER, COLUMNS, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Table
 from ..._ovn.network.peer_consents import consents_of
 from ..._ovn.southbound.ports import CHASSIS, DATAPATHS, PARENTS, datapath_of, is_down
 from ..._ovn.southbound.read import Row, all_rows, by_uuid, native_rows, where
 
 # Beyond those that the model of switches and routers needs.
 _MORE = {
-    SWITCH: ("external_ids", "acls", "dns_records"),
+    SWITCH: ("acls", "dns_records"),
     ROUTER: ("external_ids",),
     ROUTER_PORT: ("external_ids",),
-    POLICY: ("match",),
     BALANCER: ("protocol", "ip_port_mappings"),
     "ACL": ("direction", "tier", "priority", "match", "action", "log", "options", "external_ids"),
     "Port_Group": ("name", "ports", "acls", "external_ids"),

@@ -254,11 +254,17 @@ class RouterAddresses:
         return self._rows.get(ROUTE, self.row.get("static_routes") or ())
 
     @cached_property
-    def next_hops(self) -> list[Use]:
-        """The next hops of routes and policies."""
+    def route_next_hops(self) -> list[Use]:
+        """The next hops of routes."""
         hops = []
         for uuid, row in self.routes.items():
             hops += _uses([row.get("nexthop")], ROUTE, uuid, row, f"next hop of route {row.get('ip_prefix')}")
+        return hops
+
+    @cached_property
+    def next_hops(self) -> list[Use]:
+        """The next hops of routes and policies."""
+        hops = list(self.route_next_hops)
         for uuid, row in self._rows.get(POLICY, self.row.get("policies") or ()).items():
             if row.get("action") == "reroute":
                 addresses = row.get("nexthops") or [row.get("nexthop")]

@@ -36,7 +36,7 @@ FORWARDING = "Forwarding_Group"
 DHCP_COLUMNS = ("dhcpv4_options", "dhcpv6_options")
 _NESTING = ("parent_name", "tag", "tag_request")
 COLUMNS = {
-    SWITCH: ("name", "ports", "other_config", *BALANCER_COLUMNS, "forwarding_groups"),
+    SWITCH: ("name", "ports", "other_config", *BALANCER_COLUMNS, "forwarding_groups", "external_ids"),
     PORT: (
         "name",
         "type",
@@ -71,7 +71,7 @@ COLUMNS = {
         "external_ids",
     ),
     ROUTE: ("ip_prefix", "nexthop", "output_port", "policy"),
-    POLICY: ("priority", "action", "nexthop", "nexthops", "output_port"),
+    POLICY: ("priority", "match", "action", "nexthop", "nexthops", "output_port"),
     DHCP: ("cidr", "options", "external_ids"),
     BALANCER: ("name", "vips", "external_ids"),
     GROUP: ("load_balancer",),

@@ -38,13 +38,14 @@ from .checks.addresses import hidden_routed_addresses, taken_shared_addresses
 from .checks.external_dhcp import filtered_server_warnings, unknown_address_warnings
 from .checks.listeners import listener_warnings
 from .checks.prune_limit import prune_limit
-from .checks.rules import rule_warnings
-from .checks.shared_segments import routed_twice, shared_segments
+from .checks.rules import flood_warnings, rule_warnings
+from .checks.shared_segments import shared_segments
 from .checks.site import (
     chassis_warnings,
     dns_name_warnings,
     host_route_warnings,
     large_reply_warnings,
+    mtu_warnings,
     open_route_warnings,
     resolver_warnings,
 )
@@ -159,7 +160,13 @@ class _Attempt:
         physical = others.physical(network.uplink.segment) if network.uplink and network.uplink.segment else None
         is_same_uplink = physical is None or assigned.switch in (None, physical.switch)
         allocation = choose(
-            network, assigned, others.taken, is_same_uplink, others.used_in_network, self.guards.reserved
+            network,
+            assigned,
+            others.taken,
+            is_same_uplink,
+            others.used_in_network,
+            self.guards.reserved,
+            others.relied_on,
         )
         peering = read_peering(client, network, stored)
         site = self._site_facts(physical, assigned, others, peering)
@@ -205,6 +212,7 @@ class _Attempt:
         yield from network.warnings
         if self.chassis is not None:
             yield from chassis_warnings(network, site, self.chassis)
+            yield from mtu_warnings(network, stored, self.chassis)
             yield from host_route_warnings(network, allocation, site, self.chassis)
         yield from filtered_server_warnings(network)
         yield from unknown_address_warnings(network)
@@ -213,6 +221,7 @@ class _Attempt:
         yield from dns_name_warnings(network)
         yield from large_reply_warnings(network, allocation, site)
         yield from rule_warnings(network, allocation)
+        yield from flood_warnings(network)
         yield from self.peer_warnings
         if network.peers:
             from .checks.peers import confusion_warnings
@@ -220,7 +229,6 @@ class _Attempt:
             yield from confusion_warnings(network, site.links, site.release)
         yield from open_route_warnings(network, stored.route_prefixes)
         yield from shared_segments(network, stored, others)
-        yield from routed_twice(self.client, network, site.physical, stored)
 
     def _peer_warnings(self) -> Iterator[Diagnostic]:
         links = self.compiled.site.links

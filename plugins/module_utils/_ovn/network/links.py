@@ -103,6 +103,7 @@ class _SubnetRows:
         self._cidrs = tuple(subnet.cidrs)
         self._router_port = rows.named("Logical_Router_Port", rows.names.router_port(subnet.name))
         self._advertised: Mapping[str, str] = self._router_port.values["ipv6_ra_configs"] if self._router_port else {}
+        self._next_hops = switch.ids.get(marks.NEXT_HOPS)
         self._is_isolated = rows.named("Logical_Router", switch.name) is not None
         ports = switch.below("Logical_Switch_Port")
         self._localnet = rows.named("Logical_Switch_Port", rows.names.localnet(subnet.name))
@@ -134,7 +135,7 @@ class _SubnetRows:
             return in_order(ips_of(self._router_port.values["networks"]))
         if server := self._dhcp.get(4, {}).get("server_id"):
             return (server,)
-        gateways = self._mark_of_workloads(marks.GATEWAYS)
+        gateways = self._next_hops or self._mark_of_workloads(marks.GATEWAYS)
         return None if gateways is None else in_order(gateways.split())[:1]  # as many as DHCP has
 
     def _outside(self) -> Texts:

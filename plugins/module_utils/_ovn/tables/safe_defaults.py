@@ -58,6 +58,7 @@ OF_NETWORKS = {
     "dnssl": Safe(ALL, "Solicited advertisements have it since 22.03.0 (bb1587796)."),
     "rdnss": Safe(ALL, "The same as dnssl. It takes only one server."),
     "neighbor_responder": Safe((22, 6), "Earlier releases lack it. Only for addresses outside the uplink's subnet."),
+    "ct_flush": Safe((23, 3), "Earlier releases lack it. Only for UDP, whose flows never end by themselves."),
     "ovn-owned": Safe((24, 3), "Earlier releases lack it, and no branch has a later fix."),
     "health checks for IPv4": Safe(
         ALL,

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
 from ..._base.errors import NotFound, OvsdbError
@@ -16,8 +17,9 @@ from ..._manage.topology.history.record import last_change
 from ..._manage.topology.ownership.journal import time_of
 from ..._manage.topology.ownership.managed_elsewhere import places
 from ..manage_document import result_of
+from .next_hops import changed_next_hops
+from .side_effects import lost_failovers, undone_manual_edits
 from .task import RepositoryTask
-from .uplinks import changed_uplinks, unprobed_changes
 
 Result = dict[str, Any]
 
@@ -35,14 +37,32 @@ def review(task: RepositoryTask) -> Result:
     if task.params["backup"]:
         _check_backups(task, plan)
     result = {**_described(task, plan), **_compared_digests(task, plan)}
-    result.update(uplinks=list(changed_uplinks(task, plan)), unprobed=list(unprobed_changes(task, plan)))
+    result["next_hops"] = [] if task.params["undo"] else list(changed_next_hops(task, plan))
+    side_effects = lost_failovers(task, plan)
+    if not task.params["undo"]:
+        side_effects += undone_manual_edits(task, plan)
+    result["side_effects"] = [warning.to_result() for warning in side_effects]
+    result["undone_sources"] = dict(_undone_sources(task, plan))
     if not task.params["test"] or result["errors"] or result["unreviewed"] or result["incomplete"]:
         return result
 
     try:
         return {**result, "test": task.test(plan if plan.changing else None)}
+    except NotFound as e:
+        hint = "\nIf this change removes it, remove the expectation too." if plan.changing else ""
+        return {**result, "error": e.message + hint}
     except OvsdbError as e:
         return {**result, "error": e.message}
+
+
+def _undone_sources(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[tuple[str, Result]]:
+    """Return the owners whose last change is a rollback, each with the source of what it has rolled back."""
+    entries = task.journal.entries()
+    for owner in plan.changing:
+        change = task.journal.latest(owner)
+        entry = entries.get(str(change), {})
+        if entry.get("undone") and isinstance(entry.get("replaced_source"), dict):
+            yield owner, {**entry["replaced_source"], "user": entry.get("user"), "change": change}
 
 
 def _check_backups(task: RepositoryTask, plan: RepositoryPlan) -> None:
@@ -60,7 +80,9 @@ def _compared_digests(task: RepositoryTask, plan: RepositoryPlan) -> Result:
 
     reviewed = set(task.params["digest"].split(","))
     planned = {change.record.digest for change in plan.changes.values()}
-    written = {entry.get("digest") for entry in task.journal.entries().values()}
+    journal = task.journal
+    entries = journal.entries()
+    written = {entries.get(str(journal.latest(owner)), {}).get("digest") for owner in journal.owners()}
     is_whole = set(task.params["directories"]) <= set(task.params["owners"])
     return {
         "unreviewed": [owner for owner in plan.changing if plan.digests[owner] not in reviewed],
@@ -70,10 +92,13 @@ def _compared_digests(task: RepositoryTask, plan: RepositoryPlan) -> Result:
 
 def _described(task: RepositoryTask, plan: RepositoryPlan) -> Result:
     errors = {**task.invalid, **plan.errors}
+    sources = {owner: task.journal.source(owner) for owner in plan.changing}
     return {
+        "sources": {owner: source._asdict() for owner, source in sources.items() if source},
         "plans": [_owner_result(task, owner, change) for owner, change in plan.changes.items() if owner not in errors],
         "errors": [{"owner": owner, "message": error.message} for owner, error in errors.items()],
         "repository": task.repository,
+        "has_repository_name": bool(task.params["repository"]),
         "repositories": task.journal.repositories(),
     }
 

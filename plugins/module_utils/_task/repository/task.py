@@ -32,6 +32,7 @@ from ..._manage.repository.plan import DOCUMENT_ERRORS, RepositoryPlan
 from ..._manage.repository.write import RepositoryWriter
 from ..._manage.topology.history.backup_files import Backups
 from ..._manage.topology.history.record import Record, last_change
+from ..._manage.topology.ownership.source import Source
 from ..copy_change import PlannedChange
 from ..document_file import read
 from ..manage_document import interruptions_of_network, journal_of_site, summarize_network
@@ -65,7 +66,7 @@ class RepositoryTask:
         params = self.params
         if params["undo"]:
             latest = {owner: last_change(self.journal, owner, self.backups(owner)) for owner in params["owners"]}
-            return self.restoring(latest)
+            return self.restoring(latest, params["only_own"])
 
         guards = Guards(prune_limit, params["managed_elsewhere"] or (), params["only_own"], reserved=self._reserved)
         documents = []
@@ -88,12 +89,12 @@ class RepositoryTask:
             self._chassis = chassis_of_site(self.params, network)
         return NetworkDocument(network, self._chassis, guards._replace(is_absent=content.get("state") == "absent"))
 
-    def restoring(self, changes: Mapping[str, tuple[str, Path]]) -> list[OwnerDocument]:
+    def restoring(self, changes: Mapping[str, tuple[str, Path]], only_own: bool = False) -> list[OwnerDocument]:
         """Return the backups of some changes, newest first.
 
         :param changes: the id and backup file of each owner's change.
         """
-        guards = Guards("100%", self.params["managed_elsewhere"] or ())
+        guards = Guards("100%", self.params["managed_elsewhere"] or (), only_own)
         documents: list[OwnerDocument] = []
         for owner in sorted(changes, key=changes.__getitem__, reverse=True):
             change, file = changes[owner]
@@ -137,6 +138,7 @@ class RepositoryTask:
             user=self.params["user"] or "",
             comment=self.params["comment"] or "",
             repository=None if document.undone else self.repository,
+            source=None if document.undone else Source.parse(self.params["sources"].get(document.owner, {})),
             undone=document.undone,
             find_interruptions=partial(interruptions_of_network, self.params),
         )

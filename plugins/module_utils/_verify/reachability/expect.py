@@ -119,7 +119,12 @@ def expand(ends: Ends, expectations: list[Row]) -> list[list[Check]]:
     for number, entry in enumerate(expectations):
         if entry.get("packets") == ANY:
             continue  # every_packet.py handles it
-        of_expectation = list(_connections(ends, entry, number))
+        try:
+            of_expectation = list(_connections(ends, entry, number))
+        except NotFound as e:
+            if entry.get("name"):
+                e.add_context(entry["name"])
+            raise
         if not of_expectation:
             raise InvalidValue(
                 "there is nothing to check, since from and to contain no two different ports with addresses of "

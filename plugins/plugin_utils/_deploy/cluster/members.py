@@ -52,7 +52,7 @@ def prepare(
         for host in result["aside"]:
             why = _why_aside(seen[host])
             result["notes"].append(
-                f"{database}: the member on {host} will be stopped and its file moved aside, because {why}."
+                f"{database}: the member on {host} stops and its file is moved aside, because {why}."
             )
         gone = [*result["remove"], *(_sid(seen[host]) for host in result["leave"])]
         _keep_majority(status["servers"], gone)
@@ -219,7 +219,7 @@ def _plan_next_deploy(
     result["refusals"] += then["refusals"]
     joining = [host for host, action in then["actions"].items() if action["action"] == "join"]
     result["notes"] += [f"{database}: {host} leaves the cluster." for host in result["leave"]]
-    result["notes"] += [f"{database}: the dead server {sid} will be removed." for sid in result["remove"]]
+    result["notes"] += [f"{database}: the dead server {sid} is removed." for sid in result["remove"]]
     result["notes"] += [f"{database}: {host} joins the cluster at {staying[host]}." for host in joining]
     result["notes"] += [warning.text for warning in then["warnings"]]
     unnamed = [host for host in joining if host not in hosts]

@@ -103,7 +103,7 @@ def _observed(path: PathInfo, tests: Mapping[str, PacketTest]) -> Optional[Obser
 
 def _cause_without_packets(findings: PathFindings, predicted: Optional[Fault]) -> Optional[Fault]:
     certain = [finding for finding in findings.stopping(Stops.SOME) if not finding.code.has(Trait.PACKETS_CAN_PASS)]
-    return first(findings.stopping(Stops.PACKETS)) or predicted or first(certain)
+    return first(findings.stopping(Stops.PACKETS)) or _moving_port(findings) or predicted or first(certain)
 
 
 def _conclude(clues: Clues) -> Conclusion:
@@ -121,6 +121,15 @@ def _conclude(clues: Clues) -> Conclusion:
 
 def _chassis_forwards_nothing(clues: Clues) -> Optional[Fault]:
     return first(clues.findings.stopping(Stops.PACKETS))
+
+
+def _port_moves(clues: Clues) -> Optional[Fault]:
+    return _moving_port(clues.findings)
+
+
+def _moving_port(findings: PathFindings) -> Optional[Fault]:
+    """Test packets reach only one of two machines with the same port, so they tell nothing about the other."""
+    return first(finding for finding in findings.stopping(Stops.SOME) if finding.code is Code.PORT_MOVES)
 
 
 def _sender_is_misconfigured(clues: Clues) -> Optional[Fault]:
@@ -155,6 +164,7 @@ def _sender_blocks_datagrams(clues: Clues) -> Optional[Fault]:
 
 STEPS_WITHOUT_AN_ANSWER = (
     _chassis_forwards_nothing,
+    _port_moves,
     _sender_is_misconfigured,
     _databases_show_a_cause,
     _packets_end_somewhere,
@@ -186,6 +196,7 @@ def _service_does_not_accept(clues: Clues) -> Optional[Fault]:
 
 # An answer does not rule these out.
 STEPS_AFTER_AN_ANSWER = (
+    _port_moves,
     _another_host_answers,
     _sender_is_misconfigured,
     _test_packets_cannot_show_the_cause,

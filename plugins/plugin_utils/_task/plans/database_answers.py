@@ -127,7 +127,7 @@ def members_answer(run: Result, steps: Result, tls: bool) -> list[str]:
     elif operation.check:
         lines = ["The members would change in these steps:", *steps["notes"]]
     else:
-        lines = ["The members have changed. These steps are done:", *steps["notes"]]
+        lines = ["The members have changed. The steps were:", *steps["notes"]]
     if steps["lost"]:
         lines.append(f"Not reached: {listed(steps['lost'])}.")
     if not operation.check:

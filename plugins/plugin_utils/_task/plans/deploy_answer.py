@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.mtu import recorded_underlay
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.expiry import expiry_lines
 
 from .answers import playbook_command, stopped_lines
@@ -23,6 +24,7 @@ class DeployRun(NamedTuple):
     :param central: the result of the `central_differences` plan, and `chassis` that of `chassis_differences`.
     :param gateways: the result of the `chassis_info` module.
     :param certificates: the results of the `tls_info` module, in a first deployment.
+    :param chassis_names: those of all chassis in the inventory.
     :param has_all_steps: False with --tags.
     :param has_optional_roles: whether the site has roles that run without a comparison.
     """
@@ -37,6 +39,7 @@ class DeployRun(NamedTuple):
     gateways: Mapping[str, Any] = {}
     without_ipsec: Sequence[str] = ()
     has_copied_ca: bool = False
+    chassis_names: Sequence[str] = ()
     certificates: Sequence[Mapping[str, Any]] = ()
     renews_certificates: bool = True
     renew_days: int = 30
@@ -63,7 +66,13 @@ def deploy_answer(given: Mapping[str, Any]) -> list[str]:
     if run.has_copied_ca:
         differs = True
         differences.append("a central host had no current copy of the CA")
-    return [_verdict(run, differs), *_shortened(differences), *_work_left(run), *_next_step(run, differs)]
+    return [
+        _verdict(run, differs),
+        *_shortened(differences),
+        *_work_left(run),
+        *_other_chassis(run),
+        *_next_step(run, differs),
+    ]
 
 
 def _failures(results: Mapping[str, Mapping[str, Any]]) -> Iterator[str]:
@@ -107,6 +116,21 @@ def _work_left(run: DeployRun) -> Iterator[str]:
         available = sorted({name for port in single for name in port["available"]})
         yield f"These routers have one gateway, and do not use {few(available)} as a standby: {few(routers)}."
         yield f"Run their network tasks again, or for the networks of a repository: {playbook_command('apply')}"
+
+
+def _other_chassis(run: DeployRun) -> Iterator[str]:
+    """Name the chassis that limit the MTU of the site, and those that the inventory lacks."""
+    chassis = [entry for entry in run.gateways.get("chassis", ()) if not entry["is_remote"] and not entry["is_vtep"]]
+    underlays = {entry["name"]: recorded_underlay(entry["cms_options"]) for entry in chassis}
+    if len(set(underlays.values())) > 1:
+        smallest = min(underlays.values())
+        names = few([name for name, mtu in underlays.items() if mtu == smallest])
+        yield (
+            f"The underlay of {names} has an MTU of only {smallest}, against {max(underlays.values())} elsewhere. "
+            "This limits the MTU of all subnets. Raise it, and run deploy again, before you apply a network."
+        )
+    if missing := sorted(underlays.keys() - set(run.chassis_names)):
+        yield f"The site has chassis that the inventory lacks: {few(missing)}. Update the inventory, or remove them."
 
 
 def _next_step(run: DeployRun, differs: bool) -> Iterator[str]:

@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
     interruption_lines,
@@ -20,12 +21,14 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers
 
 from . import report
 from .expectation_lines import explain_lines, first, tested_lines, unmet_lines
+from .hop_probes import judge_next_hops, untested_lines
 from .interruptions import check_interruptions, interruptions_in
 from .rollback import rollback_lines
 from .settings import names_in
 from .site import DocumentSite, Result, RunAnswer, StepFailed
-from .uplink_probes import judge_uplinks, untested_lines
+from .stale import Checkout
 
+_SHOWN = ("diff", "advice")  # the keys of a plan that the review has used up
 _WITHOUT_PROBES = "If the new next hop will only come up later, add: -e ovn_apply_probe_uplinks=false"
 
 
@@ -44,16 +47,22 @@ class ApplySettings:
     comment: str
     protect_running: Any = False
     allow_interruptions: Any = ()
+    refuse_stale: Any = False
+    allow_reverts: Any = ()
     probe_uplinks: bool = True
     is_scratch_site: bool = False  # a suggested command would go to the inventory's real hosts
 
 
 class ApplyRun:
-    """One run. Afterwards, `failures` has all packets that have failed a test, and `pending` the uplinks to probe."""
+    """One run. Afterwards, `failures` has all packets that have failed a test.
+
+    If next hops must be probed first, `pending` has the reviewed change for `answer_after_probes`.
+    """
 
     def __init__(self, site: DocumentSite, settings: ApplySettings) -> None:
         self._site = site
         self._settings = settings
+        self._checkout = Checkout(site.run)
         self.failures: list[Result] = []
         self.pending: Result = {}
 
@@ -64,6 +73,23 @@ class ApplyRun:
         except StepFailed as e:
             return report.refused(e.lines)
 
+        if planned["next_hops"] and self._settings.probe_uplinks:
+            plans = [{key: value for key, value in plan.items() if key not in _SHOWN} for plan in planned["plans"]]
+            self.pending = {**planned, "plans": plans}
+            return RunAnswer([])
+        return self._finish(planned, untested_lines(planned["next_hops"]))
+
+    def answer_after_probes(self, planned: Result, results: Sequence[Result]) -> RunAnswer:
+        """Do the remaining steps, unless the results of the chassis show that an uplink would go dead."""
+        verdicts = judge_next_hops(planned["next_hops"], results)
+        if verdicts.dead:
+            return report.refused([*verdicts.dead, _WITHOUT_PROBES])
+        for warning in verdicts.warnings:
+            self._site.host.add_warning(warning, in_answer=True)
+        return self._finish(planned, verdicts.notes)
+
+    def _finish(self, planned: Result, hop_notes: Sequence[str]) -> RunAnswer:
+        planned = {**planned, "notes": [*planned["notes"], *hop_notes]}
         if self._settings.check:
             return self._checked(planned)
         if not any(plan["is_staged"] for plan in planned["plans"]):
@@ -74,23 +100,7 @@ class ApplyRun:
             return report.not_written(result, "If northbound.ovn.drift finds no difference, it was written.")
         if "rollback" in result["outcome"]:
             return self._rolled_back(result["outcome"])
-        if planned["uplinks"] and self._settings.wait != "none" and self._settings.probe_uplinks:
-            self.pending = {"uplinks": planned["uplinks"], "written": result["outcome"]}
         return self._applied(planned, result["outcome"])
-
-    def answer_after_probes(self, first_step: Result, results: Sequence[Result]) -> RunAnswer:
-        """Complete the answer with the results of the gateway chassis, or roll back if an uplink has gone dead."""
-        pending = first_step["pending"]
-        verdicts = judge_uplinks(pending["uplinks"], results)
-        if not verdicts.dead:
-            return RunAnswer([*first_step["lines"], *verdicts.notes])
-
-        written = {**pending["written"], "error": "\n".join([*verdicts.dead, _WITHOUT_PROBES])}
-        result = self._site.roll_back(written, wait=self._settings.wait, **self._options())
-        if result.get("failed"):
-            rollback = {"restored": [], "overtaken": [], "error": result["msg"]}
-            return self._rolled_back({**written, "rollback": rollback})
-        return self._rolled_back(result["outcome"])
 
     def _options(self) -> Result:
         settings = self._settings
@@ -113,6 +123,7 @@ class ApplyRun:
         for warning in report.abandoned_owners(self._site.run, planned):
             self._site.host.add_warning(warning, in_answer=True)
         report.check_plans(planned, "ovn_apply_digest")
+        planned["notes"] = self._check_history(planned)
 
         reason = self._reason(planned)
         if reason and report.changing(planned):
@@ -123,7 +134,23 @@ class ApplyRun:
             next_step = explain_lines(self.failures, self._settings.expectations)
             raise StepFailed([f"The test on the site failed: {reason}", *next_step])
         check_interruptions(planned, self._settings.protect_running, self._settings.allow_interruptions)
-        return planned
+        staged = [plan["owner"] for plan in planned["plans"] if plan["is_staged"]]
+        return {**planned, "new_sources": self._checkout.sources(staged)}
+
+    def _check_history(self, planned: Result) -> list[str]:
+        """Warn about the changes of others that the run reverts, or refuse. Return the lines about what is unknown."""
+        reverts, notes = self._checkout.reverts(planned)
+        is_guarded = boolean(self._settings.refuse_stale)
+        allowed = names_in(self._settings.allow_reverts)
+        if is_guarded and not all(revert.is_among(allowed) for revert in reverts):
+            commits = ",".join(dict.fromkeys(revert.commit for revert in reverts))
+            lines = [*report.change_lines(planned, has_diff=False), *(revert.warning.text for revert in reverts)]
+            raise StepFailed([*lines, f"To revert that change on purpose, add: -e ovn_allow_reverts={commits}"])
+        for warning in [*(revert.warning for revert in reverts), *self._checkout.repetitions(planned)]:
+            self._site.host.add_warning(warning, in_answer=True)
+        if is_guarded and report.changing(planned) and not self._checkout.has_history:
+            return notes or ["Git does not track the documents, so it is unknown whether they are up to date."]
+        return notes
 
     def _reason(self, outcome: Result) -> str:
         """Return why the wait or the test of a step has failed; empty if it has not."""
@@ -137,15 +164,16 @@ class ApplyRun:
 
     def _write(self, planned: Result) -> Result:
         changing = report.changing(planned)
+        options = {**self._options(), "sources": planned["new_sources"]}
         if not changing:
-            return self._site.write(planned, **self._options())
+            return self._site.write(planned, **options)
 
         # The log of an interrupted run must show that it has begun to write.
         self._site.host.say(f"Writing the change of {', '.join(changing)}.")
         allowed = names_in(self._settings.allow_interruptions)
         confirmed = {entry.port for entry in interruptions_in(planned) if entry.is_among(allowed)}
         ports = [port for port in planned.get("test", {}).get("ports", ()) if port not in confirmed]
-        return self._site.write(planned, wait=self._settings.wait, ports=ports, **self._options())
+        return self._site.write(planned, wait=self._settings.wait, ports=ports, **options)
 
     def _notes(self, planned: Result, outcome: Result) -> list[str]:
         """Return what the answer of a successful run says beside the change."""
@@ -153,16 +181,12 @@ class ApplyRun:
         notes = report.skipped_lines(run, planned)
         unchanged = [plan["owner"] for plan in planned["plans"] if plan["is_staged"] and not plan["changed"]]
         if joining := [owner for owner in unchanged if planned["repositories"].get(owner) != planned["repository"]]:
-            notes.append(f"Unchanged owners to record for the repository {planned['repository']}: {', '.join(joining)}")
+            notes.append(f"Already up to date, and from now on managed by this repository: {', '.join(joining)}")
         test = outcome.get("test") or planned.get("test")
         notes += [*report.unresponsive_lines(outcome), *tested_lines(test, len(self._settings.expectations))]
         if outcome.get("detached"):
             notes.append(f"The tests assumed that these ports will be attached: {few(outcome['detached'])}")
-        if planned["unprobed"]:
-            notes.append(f"Not tested in the physical network: {', '.join(planned['unprobed'])}.")
-        if not self.pending:
-            notes += untested_lines(planned["uplinks"])
-        return [*notes, *interruption_lines(interruptions_in(planned))]
+        return [*notes, *planned["notes"], *interruption_lines(interruptions_in(planned))]
 
     def _checked(self, planned: Result) -> RunAnswer:
         digest = report.digest_of(planned)

@@ -15,6 +15,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers
 from . import report
 from .settings import names_in
 from .site import DocumentSite, Result, RunAnswer, StepFailed
+from .stale import Checkout
 
 _UNKNOWN = "It is unknown whether the Northbound matches the documents."
 
@@ -34,7 +35,10 @@ def find_drift(site: DocumentSite, repository: str, trusted: Any) -> RunAnswer:
         return RunAnswer([f"The Northbound matches the documents of {few(site.owners)}.", *ending])
 
     changed = bool(report.changing(planned))
-    if changed:
+    reverts, _unknown = Checkout(site.run).reverts(planned)
+    if reverts:
+        ending += [revert.warning.text for revert in reverts]
+    elif changed:
         ending.append("If the site is right, for instance after undo, correct the documents.")
         ending.append(f"If the documents are right, run: {playbook_command('apply')}")
     verdict = "The Northbound does not match the documents." if differences else _UNKNOWN

@@ -128,7 +128,13 @@ def skipped_lines(run: Mapping[str, Any], planned: Result) -> list[str]:
         variable = "ovn_owner" if run["is_partial"] else "ovn_owners"
         lines.append(f"Skipped, because {variable} does not list them: {', '.join(skipped)}")
     if others := [owner for owner, name in _without_directory(run, planned).items() if name != planned["repository"]]:
-        lines.append(f"Owners from other repositories, which this run ignores: {few(others)}")
+        if planned["has_repository_name"]:
+            lines.append(f"Owners from other repositories, which this run ignores: {few(others)}")
+        else:
+            lines.append(
+                f"Owners without a directory here, which this run ignores: {few(others)}. Without "
+                "ovn_documents_repository, it is unknown whether they are left over or belong to another repository."
+            )
     return lines
 
 

@@ -8,15 +8,19 @@ from __future__ import annotations
 import getpass
 import json
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, Optional
 
+from ansible.module_utils.parsing.convert_bool import BOOLEANS, boolean
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.from_file import TASK_OPTIONS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import is_network
 
+from .checkout import head_of
+
 _CHOICES = {"wait": ("none", "sb", "hv"), "answer_by": ("auto", "packets", "simulation")}
 _GUARDS = ("digest", "site", "prune_limit", "only_own", "owner", "protect_running")
+_SWITCHES = ("refuse_stale", "refuse_templates", "production")
 _UNSET = False  # how the playbooks pass a guard that is not defined
 
 
@@ -47,6 +51,8 @@ def _problem_of_setting(name: str, value: Any) -> Optional[str]:
         return "is defined but empty, so it would select all owners; set it, or leave it undefined"
     if name.endswith(_GUARDS) and _is_empty_guard(value):
         return "is defined but empty, so it would guard nothing; set it, or leave it undefined"
+    if name.endswith(_SWITCHES) and str(value).lower() not in BOOLEANS:
+        return f"must be true or false, not {value}"
     if name.endswith("timeout") and not (str(value).isdecimal() and int(value) > 0):
         return f"must be a positive number of seconds, not {value}"
     if name.endswith("expectations") and not _is_list_of_dictionaries(value):
@@ -72,12 +78,13 @@ def _user(given: str) -> str:
 
 
 def document_settings(
-    directory: Any, order: Any, selected: Any, user: str, settings: Mapping[str, Any]
+    directory: Any, order: Any, selected: Any, user: str, settings: Mapping[str, Any], revision: str = ""
 ) -> dict[str, Any]:
     """Check the variables of a run, and return its owners in their order, each with the directory of its document.
 
     :param order: all owners; by default, the subdirectories in alphabetical order.
     :param selected: the owners of this run; by default, all.
+    :param revision: the commit that AWX has checked out.
     """
     refusals = list(_wrong_settings(settings))
     top = Path(str(directory)).expanduser().absolute()
@@ -99,6 +106,8 @@ def document_settings(
             "put the files of each owner into a directory with the name of the owner"
         )
     directories = [str(top / owner) for owner in owners]
+    if boolean(settings.get("ovn_documents_refuse_templates"), strict=False):
+        refusals += _template_refusals(directories)
     return {
         "refusals": refusals,
         "owners": owners,
@@ -106,7 +115,18 @@ def document_settings(
         "existing": existing,
         "is_partial": bool(chosen),
         "user": _user(user),
+        "head": head_of(top),
+        "revision": revision,
     }
+
+
+def _template_refusals(directories: Iterable[str]) -> Iterator[str]:
+    for directory in directories:
+        for file in sorted(Path(directory).glob("[!.]*.j2")):
+            yield (
+                f"ovn_documents_refuse_templates: {file} is a template, which can run commands on the control node; "
+                "replace it with plain YAML"
+            )
 
 
 def document_networks(documents: Mapping[str, Any]) -> dict[str, Any]:

@@ -13,6 +13,16 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic im
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import failure_lines
 
 Result = dict[str, Any]
+# The answer repeats the warnings about harm that the lines of the change do not show: to other teams, or by a chassis.
+_REPEATED = (
+    "address_of_other_owner",
+    "changes_other_owner",
+    "mtu_lowered",
+    "peer_group_missing",
+    "prune_breaks_reference",
+    "removed_row_in_use",
+    "tunnel_mtu_too_small",
+)
 
 
 class CentralHost(Protocol):
@@ -93,7 +103,11 @@ class DocumentSite:
             if diff and plan["changed"]:
                 self.host.show(plan["diff"])
             for record in plan["advice"]:
-                self.host.add_warning(_of_owner(Diagnostic(**record), plan["owner"]))
+                self.host.add_warning(
+                    _of_owner(Diagnostic(**record), plan["owner"]), in_answer=record["code"] in _REPEATED
+                )
+        for record in planned.get("side_effects", ()):
+            self.host.add_warning(Diagnostic(**record), in_answer=True)
         return planned
 
     def write(self, planned: Result, **options: Any) -> Result:
@@ -101,10 +115,6 @@ class DocumentSite:
         plans = [plan for plan in planned["plans"] if plan["is_staged"]]
         options["digests"] = [plan["digest"] for plan in plans]
         return self._call("write", [plan["owner"] for plan in plans], True, options)
-
-    def roll_back(self, written: Result, **options: Any) -> Result:
-        """Roll back the outcome of `write`. Return the module's result, which can be a failure."""
-        return self._call("roll_back", list(written["changes"]), True, {**options, "written": written})
 
     def _call(self, step: str, owners: list[str], diff: bool, options: Mapping[str, Any]) -> Result:
         given = {name: value for name, value in options.items() if value not in (None, "")}

@@ -16,10 +16,19 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.invento
 
 from .settings import names_in
 
-_SHARED = ("ovn_owner", "ovn_documents_site", "ovn_protect_running")
+_SHARED = ("ovn_owner", "ovn_documents_site", "ovn_protect_running", "ovn_production")
+_TEMPLATES = "ovn_documents_refuse_templates"
 GUARDS = {
-    "apply": (*_SHARED, "ovn_apply_digest", "ovn_apply_prune_limit", "ovn_apply_only_own", "ovn_expectations"),
-    "drift": _SHARED,
+    "apply": (
+        *_SHARED,
+        _TEMPLATES,
+        "ovn_apply_digest",
+        "ovn_apply_prune_limit",
+        "ovn_apply_only_own",
+        "ovn_apply_refuse_stale",
+        "ovn_expectations",
+    ),
+    "drift": (*_SHARED, _TEMPLATES),
     "undo": (*_SHARED, "ovn_undo_digest"),
 }
 

@@ -35,6 +35,7 @@ class UndoSettings:
     changes: Sequence[Result]
     protect_running: Any = False
     allow_interruptions: Any = ()
+    only_own: Any = False
 
 
 def undo(site: DocumentSite, settings: UndoSettings) -> RunAnswer:
@@ -44,6 +45,7 @@ def undo(site: DocumentSite, settings: UndoSettings) -> RunAnswer:
     options = {
         "undo": True,
         "comment": settings.comment,
+        "only_own": settings.only_own,
         "protect_running": settings.protect_running,
         "allow_interruptions": names_in(settings.allow_interruptions),
     }
@@ -84,8 +86,9 @@ def _history_lines(owners: Sequence[str], changes: Sequence[Result]) -> Iterator
     others: set[str] = set()
     for change in changes:
         comment = f" ({change['comment']})" if change.get("comment") else ""
+        commit = f" from commit {change['commit'][:12]}" if change.get("commit") else ""
         counts = report.counts_text(change["counts"])
-        yield f"Last change of {change['owner']}: {change['time']} by {change['user']}{comment}: {counts}"
+        yield f"Last change of {change['owner']}: {change['time']} by {change['user']}{commit}{comment}: {counts}"
         others.update(set(change["together"]).difference(owners))
     if others:
         command = report.undo_review_command(sorted({*owners, *others}))

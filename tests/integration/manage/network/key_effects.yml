@@ -56,12 +56,12 @@ WorkloadKeys:
   routes: {losses: [ROUTES], interruptions: [further_addresses]}
   names: {losses: [NAMES], interruptions: []}
 BackendKeys:
-  group: {losses: [], interruptions: [uplink]}
+  group: {losses: [], interruptions: [backend]}
   workloads: {losses: [], interruptions: []}
   port: {losses: [INSIDE_PORTS], interruptions: [services]}
 BalancerKeys:
   port: {losses: [LISTENERS], interruptions: [services]}
-  to: {losses: [], interruptions: [uplink]}
+  to: {losses: [], interruptions: [backend]}
   protocol: {losses: [LISTENERS], interruptions: [services]}
   address: {losses: [LISTENERS], interruptions: [services]}
   subnet: {losses: [INSIDE_ONLY, LISTENERS], interruptions: [services]}

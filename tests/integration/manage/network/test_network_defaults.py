@@ -77,7 +77,12 @@ def test_settings_of_the_roles() -> None:
 )
 def test_packets_fit_the_uplink(site: Networks, subnet_mtu: int, uplink: dict[str, int], limit: str) -> None:
     site.apply(
-        {"name": "shop", "uplink": {**UPLINK, **uplink}, "subnets": {"web": {"cidr": "10.1.0.0/24", "mtu": subnet_mtu}}}
+        {
+            "name": "shop",
+            "uplink": {**UPLINK, **uplink},
+            "subnets": {"web": {"cidr": "10.1.0.0/24", "mtu": subnet_mtu}},
+        },
+        warns="leave only 1442" if subnet_mtu > 1442 else "",
     )
     assert (
         dict(site.nb.row("Logical_Router_Port", ["name", "==", "shop-to-uplink"])["options"][1])["gateway_mtu"] == limit

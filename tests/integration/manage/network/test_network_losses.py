@@ -22,7 +22,14 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects import ineffective
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history import backup_files
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership import journal
-from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, shop, team
+from ansible_collections.northbound.ovn.tests.support.network_databases import (
+    UNUSABLE,
+    UPLINK,
+    Networks,
+    add_site,
+    shop,
+    team,
+)
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, texts_of, warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
@@ -178,7 +185,7 @@ def test_changes_that_lose_nothing(site: Networks) -> None:
         json.loads(json.dumps(BANK).replace('["db"]', '["pg"]').replace('"db": [', '"pg": [')),
     ):
         result = site.apply(options, check=True)
-        assert (result["changed"], warning_texts(result)) == (True, [])
+        assert (result["changed"], warning_texts(result, without=UNUSABLE)) == (True, [])
     assert "backup_file" in site.apply(changed(BANK, ("subnets", "web", "mtu"), 1300)), "it replaces a value"
 
 
@@ -433,8 +440,8 @@ def test_refusal_in_other_words_is_no_loss(nb: Ovsdb, sb: Ovsdb) -> None:
 
     site.apply(refusing({"group": "db"}))
     for end in ({"workload": "db-1"}, {"subnet": "db"}):
-        assert not warning_texts(site.apply(refusing(end)))
-    assert "narrows" in warning_texts(site.apply(refusing({"group": "db"})))[0]
+        assert not warning_texts(site.apply(refusing(end)), without=UNUSABLE)
+    assert "narrows" in warning_texts(site.apply(refusing({"group": "db"})), without=UNUSABLE)[0]
 
 
 def test_few_workloads_go_without_a_limit(site: Networks) -> None:

@@ -14,6 +14,7 @@ import random
 import tempfile
 from collections.abc import Iterator
 from contextlib import ExitStack
+from copy import deepcopy
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -139,3 +140,50 @@ def test_announcements_match_losses(network: RunningNetwork, edit: Edit) -> None
     assert announced <= {name for probe in lost for name in (probe.sender, probe.receiver)}, interruptions
     unannounced = [probe for probe in lost if announced.isdisjoint([probe.sender, probe.receiver])]
     network.wait_until_working([probe for probe in unannounced if probe != LARGE])
+
+
+def with_backends(*backends: str, **keys: Any) -> dict[str, Any]:
+    website = {**RUNNING["load_balancers"]["website"], "to": {"workloads": list(backends), "port": 7000}, **keys}
+    return {**RUNNING, "load_balancers": {"website": website}}
+
+
+@pytest.mark.slow
+def test_udp_streams_follow_a_forward_and_a_backend(network: RunningNetwork) -> None:
+    for receiver in ("web-1", "db-1"):
+        definition = deepcopy(with_backends(receiver, protocol="udp"))
+        definition["workloads"][receiver].setdefault("forward", {})["514/udp"] = 7000
+        network.apply(definition)
+        ends = [("world", "172.29.99.10", 514), ("world", "172.29.99.80", 80), ("client", "172.29.99.80", 80)]
+        network.wait_until_working([Probe(sender, receiver, ("stream", *end, receiver)) for sender, *end in ends])
+
+
+@pytest.mark.slow
+def test_backend_that_leaves_is_announced(network: RunningNetwork) -> None:
+    hold, use = (Probe("world", "db-1", (verb, "172.29.99.80", 80)) for verb in ("hold", "use"))
+    network.apply(with_backends("db-1"))
+    network.wait_until_working([hold])
+    assert not network.apply(with_backends("db-1", "web-1"))["interruptions"]
+    network.wait_until_working([use])
+
+    (interruption,) = network.apply(with_backends("web-1"))["interruptions"]
+    assert (interruption["workload"], interruption["code"]) == ("db-1", "backend")
+    assert network.failing([use])
+
+
+@pytest.mark.slow
+def test_drained_backend_keeps_its_connections(network: RunningNetwork) -> None:
+    hold, use, connect = (Probe("world", "db-1", (verb, "172.29.99.80", 80)) for verb in ("hold", "use", "connect"))
+    network.apply(with_backends("db-1", health_check=True))
+    network.wait_until_working([hold])
+    network.apply(with_backends("db-1", "web-1", health_check=True))
+
+    def states() -> dict[str, Any]:
+        return {row["logical_port"]: row["status"] for row in network.lab.site.sb.rows("Service_Monitor")}
+
+    network.wait_until_working([Probe("db-1", "db-1", ("listen", False))])
+    try:
+        wait_for(lambda: states() == {"db-1": "offline", "web-1": "online"}, "OVN notices the drain")
+        network.apply(with_backends("db-1", "web-1", health_check=True))
+        network.wait_until_working([use, connect])
+    finally:
+        network.wait_until_working([Probe("db-1", "db-1", ("listen", True))])

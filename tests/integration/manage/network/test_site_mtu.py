@@ -11,6 +11,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.all
     read_chassis,
     tunnel_mtu,
 )
+from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 
 # The tunnel, the recorded MTU of the underlay, and the MTU of workloads without and with IPsec.
@@ -31,5 +32,16 @@ def test_mtu(sb: Ovsdb) -> None:
         sb.ctl("set", "SB_Global", ".", f"ipsec={ipsec}")
         with closing(sb.client()) as client:
             found = read_chassis(client)
-        assert {one.name: one.mtu for one in found} == {name: row[column] for name, row in CHASSIS.items()}
+        assert {one.name: tunnel_mtu([one]) for one in found} == {name: row[column] for name, row in CHASSIS.items()}
         assert tunnel_mtu(found) == CHASSIS["provider"][column]
+
+
+def test_chassis_that_limits_the_mtu_is_named(nb: Ovsdb, sb: Ovsdb) -> None:
+    add_site(sb)
+    site = Networks(nb, sb)
+    site.apply(team("red"))
+    sb.ctl("set", "Chassis", "elsewhere", 'other_config:ovn-cms-options="northbound.ovn:underlay_mtu=1400"')
+    cause = "the tunnels of elsewhere leave only 1342"
+    site.apply(team("red"), check=True, warns=f"its MTU drops from 1442, because {cause}")
+    site.apply(team("red", subnets={"main": {"cidr": "10.1.0.0/24", "mtu": 1442}}), warns=f"is 1442, but {cause}")
+    site.apply(team("red", subnets={"main": {"cidr": "10.1.0.0/24", "mtu": 1342}}))

@@ -113,3 +113,11 @@ def test_version_that_the_uplink_lacks_opens_nothing(site: Networks) -> None:
     subnets = {"main": {"cidr": ["10.1.0.0/24", "fd00:1::/64"]}}
     warnings(site, subnets=subnets, workloads={"web-1": {}})
     assert not warnings(site, subnets=subnets, workloads={"web-1": {}, "web-2": {}})
+
+
+@pytest.mark.parametrize("action", ["reject", "drop"])
+def test_flooded_port_in_a_physical_subnet(site: Networks, action: str) -> None:
+    subnets = {"main": {"cidr": "10.1.0.0/24", "physical": "public", "vlan": 7}}
+    workloads = {"bridge": {"groups": ["db"], "port_security": False}}
+    found = warnings(site, subnets=subnets, workloads=workloads, unmatched={"action": action})
+    assert found == [("flooded_packets_rejected", "workloads.bridge.port_security")] * (action == "reject")

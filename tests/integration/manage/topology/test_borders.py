@@ -234,7 +234,7 @@ def test_routed_subnet_of_another_network(site: Networks) -> None:
     site.apply(routed("far", "10.1.0.0/24", vlan=7))
     site.apply(
         routed("lab", "10.1.0.128/25"),
-        warns="subnets.main: 10.1.0.128/25 overlaps the routed subnet 10.1.0.0/24 of web",
+        warns="belongs to the routed subnet 10.1.0.0/24 of web",
     )
 
 

@@ -18,6 +18,8 @@ IP_MTU_DISCOVER = 10
 NEVER_FRAGMENT = 3
 
 held: dict[tuple[str, int], socket.socket] = {}
+streams: dict[tuple[str, int], socket.socket] = {}
+listeners: list[socket.socket] = []
 
 
 def echo(connection: socket.socket) -> None:
@@ -29,15 +31,26 @@ def echo(connection: socket.socket) -> None:
 
 def serve_tcp(server: socket.socket) -> None:
     """Accept connections."""
-    while True:
-        Thread(target=echo, args=(server.accept()[0],), daemon=True).start()
+    with server, suppress(OSError):
+        while True:
+            Thread(target=echo, args=(server.accept()[0],), daemon=True).start()
+
+
+def listen(is_wanted: bool) -> bool:
+    """Start or stop accepting connections. Open ones continue."""
+    if is_wanted:
+        listeners.append(socket.create_server(("", PORT)))
+        Thread(target=serve_tcp, args=listeners[-1:], daemon=True).start()
+    else:
+        listeners.pop().shutdown(socket.SHUT_RDWR)
+    return True
 
 
 def serve_udp(server: socket.socket) -> None:
-    """Acknowledge datagrams."""
+    """Answer datagrams with the name of the guest."""
     while True:
         with suppress(OSError):  # no route back
-            server.sendto(b"x", server.recvfrom(2000)[1])
+            server.sendto(sys.argv[1].encode(), server.recvfrom(2000)[1])
 
 
 def is_echoed(connection: socket.socket) -> bool:
@@ -72,6 +85,16 @@ def ask(address: str, port: int, request: bytes) -> bytes:
         return client.recv(2000)
 
 
+def stream(address: str, port: int, receiver: str) -> bool:
+    """Whether a guest answers the next datagram of a socket that stays open."""
+    if (address, port) not in streams:
+        streams[address, port] = socket.socket(type=socket.SOCK_DGRAM)
+    client = streams[address, port]
+    client.settimeout(SECONDS)
+    client.sendto(b"x", (address, port))
+    return client.recv(99).decode() == receiver
+
+
 def resolve(server: str, name: str) -> bool:
     """Whether a name has an IPv4 address."""
     labels = b"".join(bytes([len(label)]) + label for label in name.encode().split(b"."))
@@ -97,7 +120,7 @@ def main() -> None:
     datagrams = socket.socket(type=socket.SOCK_DGRAM)
     datagrams.bind(("", PORT))
     Thread(target=serve_udp, args=(datagrams,), daemon=True).start()
-    Thread(target=serve_tcp, args=(socket.create_server(("", PORT)),), daemon=True).start()
+    listen(True)
     with ThreadPoolExecutor(20) as pool:
         for line in sys.stdin:
             print(json.dumps(list(pool.map(attempt, json.loads(line)))), flush=True)

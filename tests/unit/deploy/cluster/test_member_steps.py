@@ -161,7 +161,7 @@ def test_a_damaged_file() -> None:
         )
         assert (
             result["notes"][0]
-            == f"{DB}: the member on c3 will be stopped and its file moved aside, because the file is damaged."
+            == f"{DB}: the member on c3 stops and its file is moved aside, because the file is damaged."
         )
         assert (f"{DB}: c3 joins the cluster at {at('c3')}." in result["notes"]) is joins
 

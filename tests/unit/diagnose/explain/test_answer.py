@@ -319,7 +319,7 @@ def test_harmless_finding_is_not_the_reason_for_a_port_that_is_down():
 def test_finding_about_a_port_counts_whichever_chassis_it_names():
     finding = Fault(Code.PORT_MOVES, "b moves.", "", "", stops=Stops.SOME, port="b", peer="h9")
     answer = explained(PATH, {"h2": controller_info(finding)}, packet_tests(ANSWERED), "")
-    assert [fault["code"] for fault in answer["faults"]] == ["port_moves"]
+    assert (answer["cause"]["code"], answer["faults"]) == ("port_moves", [])
 
 
 @pytest.mark.parametrize(("asked_from", "bind"), [("a", False), (ADDRESSES["a"], True)])

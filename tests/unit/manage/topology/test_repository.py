@@ -216,3 +216,13 @@ def test_empty_digest_in_a_workflow() -> None:
     assert hidden_approval("apply", {"awx_workflow_job_id": 7, "ovn_apply_digest": ""})
     assert not hidden_approval("apply", {"awx_workflow_job_id": 7})
     assert not hidden_approval("apply", {"awx_job_id": 7, "ovn_apply_digest": ""})
+
+
+@pytest.mark.parametrize(
+    ("value", "words"), [(False, ""), ("true", "network.yml.j2 is a template"), ("", "must be true")]
+)
+def test_templates_can_be_refused(tmp_path: Path, value: Any, words: str) -> None:
+    (tmp_path / "shop").mkdir()
+    (tmp_path / "shop/network.yml.j2").write_text("name: shop")
+    refusals = document_settings(tmp_path, [], [], "test", {"ovn_documents_refuse_templates": value})["refusals"]
+    assert [words in refusal for refusal in refusals] == [True] * bool(words)

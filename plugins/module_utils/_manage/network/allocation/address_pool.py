@@ -52,9 +52,11 @@ class Need(NamedTuple):
 class _Candidates:
     """The addresses from which a need gets one, numbered across their ranges."""
 
-    def __init__(self, need: Need, version: int) -> None:
+    def __init__(self, need: Need, version: int, excluded: Iterable[SubnetRange]) -> None:
         self.ranges = [part for part in need.link.ranges if version_of(part.first) == version]
         self._usable = _clipped(self.ranges, hosts(need.link.cidrs[version])) if need.on_link else self.ranges
+        for subnet in excluded:
+            self._usable = _without(self._usable, subnet)
         self._starts = list(accumulate(map(size_of, self._usable), initial=0))
         self.size = self._starts[-1]
 
@@ -75,6 +77,7 @@ class AddressPool:
         away, since hosts remember its MAC address.
     :param read_avoided: returns more addresses like `avoided`. It is called only to choose an address.
     :param avoided: addresses that only a pin gets, such as those of DNS servers.
+    :param read_relied_on: returns the addresses and subnets that others depend on. It is like `read_avoided`.
     """
 
     network: str
@@ -82,6 +85,7 @@ class AddressPool:
     existing: set[int]
     read_avoided: Callable[[], set[int]]
     avoided: set[int]
+    read_relied_on: Callable[[], Sequence[SubnetRange]] = tuple
     _candidates: dict[tuple[str, int, bool], _Candidates] = field(default_factory=dict)
     _holders: dict[int, Need] = field(default_factory=dict)
 
@@ -91,7 +95,12 @@ class AddressPool:
 
     @cached_property
     def _unavailable(self) -> set[int]:
-        return {*self.existing, *self._taken, *self.avoided, *self.read_avoided()}
+        relied_on = [entry.first for entry in self._relied_on]
+        return {*self.existing, *self._taken, *self.avoided, *self.read_avoided(), *relied_on}
+
+    @cached_property
+    def _relied_on(self) -> Sequence[SubnetRange]:
+        return self.read_relied_on()
 
     def give(self, needs: list[Need]) -> list[list[int]]:
         """Return the addresses of each need, IPv4 first."""
@@ -163,7 +172,8 @@ class AddressPool:
         """
         kind = (need.link.key, version, need.on_link)
         if kind not in self._candidates:
-            self._candidates[kind] = _Candidates(need, version)
+            subnets = [entry for entry in self._relied_on if entry.first != entry.last]
+            self._candidates[kind] = _Candidates(need, version, excluded=subnets)
         candidates = self._candidates[kind]
         start = int.from_bytes(digest(self.network, need.key)[:16], "big")
         for step in range(candidates.size):
@@ -173,7 +183,7 @@ class AddressPool:
             if _is_usable(need, address):
                 self._holders[address] = need
                 return address
-        if candidates.size == 0:
+        if not _Candidates(need, version, excluded=()).size:
             problem = f"uplink.addresses has no address in {need.link.cidrs[version].text}"
             raise Conflict(problem, option=need.key, remedy=f"add a range, or set {need.pin}")
         texts = ", ".join(part.text for part in candidates.ranges)
@@ -216,6 +226,16 @@ def _clipped(ranges: list[SubnetRange], limits: SubnetRange) -> list[SubnetRange
         if part.overlaps(limits):
             clipped.append(SubnetRange(max(part.first, limits.first), min(part.last, limits.last), ""))
     return clipped
+
+
+def _without(ranges: list[SubnetRange], excluded: SubnetRange) -> list[SubnetRange]:
+    """Return the parts of some ranges that are outside another one."""
+    remaining = []
+    for part in ranges:
+        below = SubnetRange(part.first, min(part.last, excluded.first - 1), "")
+        above = SubnetRange(max(part.first, excluded.last + 1), part.last, "")
+        remaining += [piece for piece in (below, above) if piece.first <= piece.last]
+    return remaining
 
 
 def _is_usable(need: Need, address: int) -> bool:

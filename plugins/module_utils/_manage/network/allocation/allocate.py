@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from functools import cache, partial
 from typing import Any, NamedTuple, Optional, Union
 
-from ...._base.addresses import parse_numbers, text_of, version_of_text
+from ...._base.addresses import SubnetRange, parse_numbers, text_of, version_of_text
 from ...._base.errors import InvalidValue
 from ..definition.model import Balancer, DesiredNetwork, Link, Segment, Subnet
 from ..definition.raw_rows import raw_addresses
@@ -83,6 +83,7 @@ def choose(
     is_same_uplink: bool = True,
     read_avoided: Callable[[], set[int]] = set,
     reserved: Optional[Mapping[AddressSpace, set[int]]] = None,
+    read_relied_on: Callable[[AddressSpace], Sequence[SubnetRange]] = lambda _space: (),
 ) -> Allocation:
     """Return the addresses of a network.
 
@@ -90,6 +91,7 @@ def choose(
     :param is_same_uplink: the uplink is in the physical network in which it was.
     :param read_avoided: returns the addresses that only a pin may take.
     :param reserved: more such addresses, by physical network.
+    :param read_relied_on: returns more such addresses, which others depend on.
     """
     held = {key: Assignment("", *parse_numbers(" ".join(words))) for key, words in network.saved.items()}
     held.update(_renamed(network, assigned))
@@ -100,7 +102,14 @@ def choose(
     for space, needs in _needs_by_space(network, held, is_same_uplink).items():
         in_database = existing.get(space, set()) | existing.get(None, set())
         for_pins = avoided.union((reserved or {}).get(space, ()))
-        pool = AddressPool(network.name, partial(read_taken, space), in_database, read_avoided, for_pins)
+        pool = AddressPool(
+            network.name,
+            partial(read_taken, space),
+            in_database,
+            read_avoided,
+            for_pins,
+            partial(read_relied_on, space),
+        )
         for key, given in zip(needs, pool.give(list(needs.values()))):
             addresses[key] = list(map(text_of, given))
     for name, subnet in network.subnets.items():
@@ -110,7 +119,13 @@ def choose(
 
 
 def pinned_addresses(network: DesiredNetwork) -> Iterator[tuple[Segment, Iterable[int]]]:
-    """Return the addresses that a network pins in physical networks."""
+    """Return the addresses that a network pins or relies on in physical networks."""
+    if network.uplink and network.uplink.segment:
+        yield network.uplink.segment, network.uplink.gateways.values()
+    for subnet in network.subnets.values():
+        if subnet.segment:
+            _mac, servers = parse_numbers(" ".join(subnet.dhcp_servers))
+            yield subnet.segment, [*subnet.next_hops.values(), *servers]
     for _key, need in _needs(network):
         if need.link.segment:
             yield need.link.segment, need.pinned

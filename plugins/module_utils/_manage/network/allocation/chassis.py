@@ -21,7 +21,7 @@ _IPSEC = Select("SB_Global", (), ("ipsec",))
 class ChassisNetworks(NamedTuple):
     """A chassis with its physical networks.
 
-    :param mtu: what its tunnels leave for workloads, at most that of an ordinary network.
+    :param mtu: what its tunnels leave for workloads.
     """
 
     name: str
@@ -53,7 +53,7 @@ def read_chassis(southbound: Client) -> Optional[list[ChassisNetworks]]:
                 name=row["name"],
                 networks=list(pairs(config.get("ovn-bridge-mappings"))),
                 is_gateway="enable-chassis-as-gw" in options,
-                mtu=min(for_workloads(recorded_underlay(options), types, addresses, encrypted), ETHERNET),
+                mtu=for_workloads(recorded_underlay(options), types, addresses, encrypted),
                 is_userspace=config.get("datapath-type") == "netdev",
                 cms_options=options,
             )
@@ -62,8 +62,8 @@ def read_chassis(southbound: Client) -> Optional[list[ChassisNetworks]]:
 
 
 def tunnel_mtu(chassis: Iterable[ChassisNetworks]) -> int:
-    """Return the MTU that fits all tunnels; without chassis, that of Geneve over IPv4."""
-    return min((host.mtu for host in chassis), default=ETHERNET - OVERHEAD["geneve"])
+    """Return the MTU that fits all tunnels and an ordinary network; without chassis, that of Geneve over IPv4."""
+    return min(ETHERNET, min((host.mtu for host in chassis), default=ETHERNET - OVERHEAD["geneve"]))
 
 
 def gateways_for(network: str, chassis: Iterable[ChassisNetworks]) -> list[str]:

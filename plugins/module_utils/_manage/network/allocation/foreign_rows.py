@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import Any, NamedTuple, Optional
 
-from ...._base.addresses import host, parse_numbers
+from ...._base.addresses import SubnetRange, host, parse_numbers
 from ...._base.errors import Conflict
 from ...._base.ovsdb.client import Client, Select, guard
 from ...._ovn.marks import CLUSTER_OWNER
@@ -25,6 +25,9 @@ from ...._ovn.southbound.read import Row, by_uuid, native_of, native_rows, of_uu
 from ...._ovn.tables.columns import OWNER_KEY
 from ...._ovn.tables.priorities import GatewayMember
 from ...._ovn.values import listed
+from ...address_conflicts.model import AddressModel
+from ...address_conflicts.relied_on import relied_on
+from ...address_conflicts.rows import AddressRows
 from ...rows.operations import Operation
 from ..definition.model import DesiredNetwork, Segment
 from .allocate import AddressSpace
@@ -191,6 +194,16 @@ class ForeignRows:
             _mac, addresses = parse_numbers(text)
             holders.update(dict.fromkeys(addresses, holder))
         return holders
+
+    def relied_on(self, space: AddressSpace) -> list[SubnetRange]:
+        """Return the addresses that others depend on in a physical network. The check of the plan guards them."""
+        if isinstance(space, str):
+            return []
+        site = AddressModel(AddressRows(self._client))
+        found = []
+        for switch in site.switches(site.rows.find(SWITCHES, "name", self._switches_of(space))):
+            found += [entry.addresses for entry in relied_on(site, switch) if entry.owner != self._network.name]
+        return found
 
     def used_in_network(self) -> set[int]:
         """Return the addresses in the rows that others have added to the network's routers and switches."""

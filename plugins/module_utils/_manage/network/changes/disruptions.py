@@ -46,6 +46,7 @@ class GuestState(NamedTuple):
     mac: str
     addresses: Texts
     further_addresses: Optional[Texts]
+    link_local: Optional[str]
     cidrs: Texts
     routed_cidrs: Texts
     segment: str
@@ -105,6 +106,7 @@ class GuestStates:
             mac=workload.mac,
             addresses=workload.address,
             further_addresses=None if workload.port_security == OFF else workload.routes + workload.port_security,
+            link_local=None if workload.port_security == OFF else subnet.link_local,
             cidrs=subnet.cidr,
             routed_cidrs=self._routed_cidrs if subnet.at_router else (),
             segment=_segment(subnet),
@@ -153,7 +155,7 @@ def _segment(subnet: SubnetRecord) -> str:
 class Disruption(NamedTuple):
     """A change that a running guest or its clients notice.
 
-    :param code: the field of `GuestState`, or `removed`.
+    :param code: the field of `GuestState`, `backend` or `removed`.
     :param effect: what happens, and until when.
     :param remedy: how to avoid it, if that is not simply to revert the edit.
     """
@@ -172,7 +174,12 @@ def disruptions(
     :param served: the `services` of all running workloads after the change.
     """
     offline = list(_offline(old, new, host))
-    return offline or [*_stale_lease(old, new), *_outside(old, new), *_lost_services(old, new, served)]
+    return offline or [
+        *_stale_lease(old, new),
+        *_outside(old, new),
+        *_port_security(old, new),
+        *_lost_services(old, new, served),
+    ]
 
 
 def _offline(old: GuestState, new: GuestState, host: Collection[str]) -> Iterator[Disruption]:
@@ -226,7 +233,9 @@ def _changed_dhcp(old: GuestState, new: GuestState, until: str) -> Iterator[Disr
         )
     if old.mtu and new.mtu and new.mtu < old.mtu:
         effect = f"its MTU drops to {new.mtu}, so its larger packets can be lost {until}"
-        yield Disruption("mtu", effect, f"set the subnet's `mtu` to {old.mtu}")
+        yield Disruption(
+            "mtu", effect, f"keep the subnet's `mtu` at {old.mtu}, and raise the MTU of chassis that lack the room"
+        )
 
 
 def _stale_dns(old: GuestState, new: GuestState, until: str) -> Iterator[Disruption]:
@@ -241,14 +250,19 @@ def _outside(old: GuestState, new: GuestState) -> Iterator[Disruption]:
     in_use = {version_of_text(address): address for address in reversed(old.sources)}
     if lost := _lost(tuple(sorted(in_use.values())), new.sources):
         yield Disruption("sources", f"it loses the public address {lost}, and all connections that use it")
-    elif old.uplink and old.uplink != new.uplink:
+    elif old.uplink and new.uplink not in ("", old.uplink):
         yield Disruption(
             "uplink", f"its uplink moves from {old.uplink} to {new.uplink}, which ends its external connections"
         )
-    elif old.gateway_chassis and old.gateway_chassis != new.gateway_chassis:
+    elif old.gateway_chassis and new.uplink and old.gateway_chassis != new.gateway_chassis:
         effect = f"its gateway chassis is no longer {old.gateway_chassis}, which can end its open external connections"
         yield Disruption("gateway_chassis", effect, f"list {old.gateway_chassis} first in `uplink.chassis`")
 
+
+def _port_security(old: GuestState, new: GuestState) -> Iterator[Disruption]:
+    if new.link_local == "eui64" and old.link_local == "any":
+        effect = "it loses IPv6 unless it derives its link-local address from its MAC address"
+        yield Disruption("link_local", effect, "configure that in the guest first")
     if old.further_addresses and new.further_addresses is not None:
         gone = AddressRanges.of_texts(old.further_addresses) - AddressRanges.of_texts(new.further_addresses)
         if gone:
@@ -260,6 +274,9 @@ def _lost_services(old: GuestState, new: GuestState, served: Mapping[str, frozen
         yield Disruption("services", f"its clients no longer reach the same service at {few(lost)}")
     elif moved := old.forwards - new.forwards:
         yield Disruption("forwards", f"its forward {', '.join(forward_texts(moved))} leads to another workload")
+    elif left := [endpoint for endpoint in old.services if endpoint not in new.services]:
+        effect = f"it is no longer a backend of {few(left)}, which can end its open connections"
+        yield Disruption("backend", effect, "drain it first")
 
 
 def _lost(old: Texts, new: Texts) -> str:

@@ -11,7 +11,8 @@ from contextlib import closing, suppress
 from ...._base.errors import OvsdbError, printable
 from ...._base.ovsdb.client import Client, Select
 from ...._ovn.network.records import Texts, Topic
-from ...._ovn.network.rows import PORTS, marked_by
+from ...._ovn.network.row_marks import subnet_marks
+from ...._ovn.network.rows import PORTS, SWITCHES, marked_by
 from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.southbound.read import native_rows
 from ...topology.history.interruption import Interruption
@@ -31,6 +32,8 @@ _REMOVED = Disruption(
 def find_interruptions(client: Client, southbound: Callable[[], Client], plan: TreePlan) -> list[Interruption]:
     """Return the interruptions of a plan that has not been written yet."""
     network = str(plan.ownership.owner)
+    if not _has_subnets(client, network):
+        return []
     hosts = _running_ports(client, southbound, network)
     if not hosts:
         return []
@@ -59,6 +62,11 @@ def find_interruptions(client: Client, southbound: Callable[[], Client], plan: T
             message = f"{effect}. To avoid this, {remedy}." if remedy else f"{effect}."
             interruptions.append(Interruption(network, old.name, "".join(host[:1]), port, code, printable(message)))
     return interruptions
+
+
+def _has_subnets(client: Client, owner: str) -> bool:
+    (switches,) = native_rows(client, Select(SWITCHES, marked_by(owner), ("external_ids",)))
+    return any(subnet_marks(switch["external_ids"]) for switch in switches)
 
 
 def _running_ports(client: Client, southbound: Callable[[], Client], network: str) -> dict[str, Texts]:

@@ -142,6 +142,7 @@ class RowOrigins:
             {marks.SUBNET: renamed, marks.CIDR: cidr, marks.ADDRESSES: checks + cidr, marks.GATEWAYS: gateway}
         )
         cells.update(_marked({marks.DHCP_SERVERS: of_record(Topic.SUBNET, subnet, "dhcp")}))
+        cells.update(_marked({marks.NEXT_HOPS: of_record(Topic.SUBNET, subnet, "cidr", "gateway", "physical", "dhcp")}))
         cells["name"] = renamed
         cells["copp"] = _RATE_LIMITS
         connection = of_record(Topic.SUBNET, subnet, "isolated", "physical")
@@ -346,7 +347,7 @@ class RowOrigins:
         if marks.WORKLOAD in row.ids:
             workload = row.ids[marks.WORKLOAD]
             causes = of_record(Topic.WORKLOAD, workload, "name", "forward", "address") + _uplink("address")
-            cells = {"protocol": (), "vips": causes, f"external_ids:{marks.WORKLOAD}": causes}
+            cells = {"protocol": (), "options:ct_flush": (), "vips": causes, f"external_ids:{marks.WORKLOAD}": causes}
             return RowOrigin(causes, {**cells, "options:hairpin_snat_ip": causes + hairpin})
         if marks.LOAD_BALANCER not in row.ids:
             return None
@@ -355,6 +356,7 @@ class RowOrigins:
         cells = {"protocol": of_record(Topic.BALANCER, name, "protocol"), "vips": content, "ip_port_mappings": content}
         place = of_record(Topic.BALANCER, name, "address", "subnet")
         cells["options:neighbor_responder"] = place + _uplink("address")
+        cells["options:ct_flush"] = cells["protocol"]
         cells["options:hairpin_snat_ip"] = content + hairpin
         cells.update(_marked({marks.LOAD_BALANCER: (), marks.ADDRESSES: place, marks.SUBNET: place}))
         cells.update(_marked({marks.NAMES: of_record(Topic.BALANCER, name, "names")}))

@@ -146,3 +146,23 @@ def _only_refusals(network: DesiredNetwork) -> Iterator[Diagnostic]:
             f"the groups of {few(closed)} only drop or reject, and no rule allows anything",
             "to allow the rest, add the rules {direction: ingress} and {direction: egress}",
         )
+
+
+def flood_warnings(network: DesiredNetwork) -> Iterator[Diagnostic]:
+    """Warn about a port that gets a copy of its neighbors' packets to physical hosts, which OVN then rejects."""
+    rejecting = {
+        rule.group for rule in network.all_rules() if rule.is_ingress and rule.options.get("action") == "reject"
+    }
+    for workload in network.workloads.values():
+        is_flooded = workload.permitted is None and workload.subnet.segment
+        if (
+            is_flooded
+            and workload.groups
+            and (network.unmatched.action == "reject" or rejecting & set(workload.groups))
+        ):
+            yield Diagnostic(
+                "flooded_packets_rejected",
+                f"{workload.key}.port_security",
+                "is false, so the port gets the packets of its neighbors for physical hosts, and OVN rejects them",
+                "list its addresses instead, or use drop instead of reject",
+            )

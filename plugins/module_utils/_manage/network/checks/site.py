@@ -14,6 +14,7 @@ from ...._base.errors import few
 from ...._base.ovsdb.client import Client, Select
 from ...._ovn import inside_host
 from ...._ovn.failover import ADD_THIRD_CHASSIS, stop_together
+from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.southbound.read import native_rows
 from ...._ovn.tables.known_bugs import NO_ANSWER_WITH_EDNS
 from ...._ovn.tables.releases import northd_version, older, parse_version
@@ -42,6 +43,26 @@ def chassis_warnings(
         yield from _unmapped_network("uplink.network", site.physical.segment, chassis)
     if network.uplink and not names_gateways:
         yield from _no_failover(site.gateways, chassis)
+
+
+def mtu_warnings(
+    network: DesiredNetwork, stored: StoredNetwork, chassis: Sequence[ChassisNetworks]
+) -> Iterator[Diagnostic]:
+    """Name the chassis whose tunnels lower the MTU of a subnet, or do not fit the one that it sets."""
+    if not chassis:
+        return
+    room = min(host.mtu for host in chassis)
+    cause = f"the tunnels of {few(sorted(host.name for host in chassis if host.mtu == room))} leave only {room}"
+    remedy = "raise the MTU of the underlay there, and run deploy"
+    for name, subnet in network.subnets.items():
+        if subnet.segment:
+            continue
+        earlier = stored.subnets[name].mtu if name in stored.subnets else None
+        if subnet.mtu and subnet.mtu > room:
+            problem = f"is {subnet.mtu}, but {cause}, so larger packets are lost"
+            yield Diagnostic("tunnel_mtu_too_small", f"{subnet.key}.mtu", problem, f"remove this key, or {remedy}")
+        elif not subnet.mtu and earlier and earlier > room:
+            yield Diagnostic("mtu_lowered", subnet.key, f"its MTU drops from {earlier}, because {cause}", remedy)
 
 
 def _wrong_gateways(gateways: list[str], segment: Segment, chassis: Sequence[ChassisNetworks]) -> Iterator[Diagnostic]:

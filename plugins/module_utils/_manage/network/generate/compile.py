@@ -211,6 +211,8 @@ def _add_subnet(
         ids[marks.ADDRESSES] = " ".join(check_sources)
     if subnet.kept_gateways:
         ids[marks.GATEWAYS] = " ".join(map(text_of, subnet.kept_gateways))
+    if subnet.segment and subnet.next_hops:
+        ids[marks.NEXT_HOPS] = " ".join(map(text_of, subnet.next_hops.values()))
     switch: Row = {"name": name, "external_ids": ids, "ports": ports}
     if subnet.dhcp_servers:
         ids[marks.DHCP_SERVERS] = " ".join(subnet.dhcp_servers)

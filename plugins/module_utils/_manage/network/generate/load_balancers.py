@@ -67,6 +67,8 @@ def _row(network: DesiredNetwork, balancer: Balancer, allocation: Allocation, re
     options: dict[str, str] = {}
     if network.uplink and balancer.link is network.uplink and any(map(network.uplink.routed_ranges.has, addresses)):
         options.update(only_safe({"neighbor_responder": "all"}, release))
+    if balancer.protocol == "udp":  # a client that keeps its socket would stay with a backend that has left
+        options.update(only_safe({"ct_flush": "true"}, release))
     if sources := hairpin_sources(balancer):
         options["hairpin_snat_ip"] = " ".join(sources)
     if options:

@@ -5,19 +5,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Collection, Container, Iterator, Mapping
+from itertools import product
 from typing import NamedTuple, Optional
 
 from ...._base.diagnostic import Diagnostic
 from ...._base.ovsdb.changes import uuids_in
-from ...._base.ovsdb.client import Client
+from ...._base.ovsdb.client import Client, Select
 from ...._base.ovsdb.schema import is_uuid
 from ...._ovn.network.row_marks import has_shared_mark, subnet_marks
 from ...._ovn.tables.columns import OWNER_KEY
+from ...._ovn.tables.declare import Ref
+from ...._ovn.tables.text_references import TEXT_REFERENCES
 from ..document.diff import RowChange
 from ..document.nodes import Kinds, Node, Problems, nodes_of
 from ..planner.owned_rows import changed_nodes
-from ..planner.owners import describe
+from ..planner.owners import OwnedRow, describe
 from ..planner.plan import TreePlan
 from .acl_scope import AclScope, is_guard_of_an_uplink, scope_of
 
@@ -54,6 +57,7 @@ def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, prob
         *_additions(owner, kinds, plan),
         *_groups_of_foreign_ports(client, owner, kinds, plan),
         *_groups_in_foreign_switches(owner, kinds, plan),
+        *_names_of_foreign_ports(client, owner, kinds, plan),
     ]
     if ownership.only:
         for path, effect in crossings:
@@ -227,3 +231,31 @@ def _ports_in_foreign_switches(owner: str, kinds: Kinds) -> dict[str, Node]:
         if _is_of_another_owner(switch, owner):
             switch_of.update({port.label: switch for port in switch.walk() if port.kind.entity.table == _PORTS})
     return switch_of
+
+
+def _names_of_foreign_ports(client: Client, owner: str, kinds: Kinds, plan: TreePlan) -> Iterator[BorderCrossing]:
+    """Return the strings that begin to name a port of another owner, such as `options:router-port`."""
+    for table in (_PORTS, "Logical_Router_Port"):
+        own = _own_nodes(kinds, table)
+        new_names = [(node, column, name) for node, column, name in _new_names(table, kinds, plan) if name not in own]
+        ports = _ports_named(client, table, {name for _node, _column, name in new_names})
+        for node, column, name in new_names:
+            if name in ports and ports[name].owner not in (None, owner):
+                yield BorderCrossing(node.path, f"names the port {ports[name].with_owner} in {column}")
+
+
+def _new_names(table: str, kinds: Kinds, plan: TreePlan) -> Iterator[tuple[Node, str, str]]:
+    """Return each row that begins to name a row of `table` in a string, with the column and the name."""
+    changed = {change.uuid for change in plan.changes}
+    for holder, texts in TEXT_REFERENCES.items():
+        for text, node in product(texts, nodes_of(kinds, holder)):
+            if text.target == Ref(table) and (node.row is None or node.row.uuid in changed):
+                old = set(text.found(node.row.values)) if node.row else set()
+                new = set(text.found({**node.desired.identity, **node.desired.columns}))
+                yield from ((node, text.column, name) for name in sorted(new - old))
+
+
+def _ports_named(client: Client, table: str, names: Collection[str]) -> dict[str, OwnedRow]:
+    results = client.select(*(Select(table, (("name", "==", name),), ("_uuid",)) for name in sorted(names)))
+    uuids = [row["_uuid"][1] for rows in results for row in rows]
+    return {port.label: port for port in describe(client, table, uuids).values()}

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Refuse a plan that gives an owner an address that another owner has in the same physical network.
+"""Refuse a plan that gives an owner an address that another owner has or relies on in the same physical network.
 
 This holds for every document and backup.
 """
@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Iterator
+from functools import cached_property
 from itertools import product
 from typing import NamedTuple, Optional
 
@@ -19,9 +20,21 @@ from ...._base.errors import Conflict, few
 from ...._base.ovsdb.client import Client
 from ...._ovn.network.row_marks import workload_name
 from ...._ovn.relations import has_unknown_addresses
-from ...._ovn.tables.columns import OWNER_KEY
 from ...address_conflicts.model import AddressModel, Switch, holders_of, option, permitted
-from ...address_conflicts.rows import BALANCER, GROUP, NAT, PORT, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Row, Table
+from ...address_conflicts.relied_on import owner_of, relied_on
+from ...address_conflicts.rows import (
+    BALANCER,
+    GROUP,
+    NAT,
+    POLICY,
+    PORT,
+    ROUTER,
+    ROUTER_PORT,
+    SWITCH,
+    AddressRows,
+    Row,
+    Table,
+)
 from ...rows.operations import Operation
 from ..document.diff import RowChange
 from ..planner.plan import TreePlan
@@ -54,14 +67,14 @@ class Overlap(NamedTuple):
     """An address that `user` has or may use, and that `holder` has.
 
     :param is_certain: that cannot work.
-    :param is_only_permitted: the address is only in the port security of `user`.
+    :param verb: what `user` does with the address.
     """
 
     address: str
     user: AddressHolder
     holder: AddressHolder
     is_certain: bool
-    is_only_permitted: bool = False
+    verb: str = "has"
 
 
 class Clash(NamedTuple):
@@ -73,13 +86,22 @@ class Clash(NamedTuple):
     is_certain: bool
 
 
+class _Claim(NamedTuple):
+    """A range of addresses that a port may use, or that is routed to a network."""
+
+    subnet: SubnetRange
+    user: AddressHolder
+    verb: str
+
+
 class _Holdings:
     """The addresses in one segment, each with its holders."""
 
     def __init__(self) -> None:
         self.addresses: dict[int, list[AddressHolder]] = {}
         self.macs: dict[str, list[AddressHolder]] = {}
-        self.subnets: list[tuple[SubnetRange, AddressHolder]] = []  # of port security
+        self.claims: list[_Claim] = []
+        self.relied_on: list[tuple[SubnetRange, AddressHolder]] = []
 
     def add_switch(self, site: AddressModel, switch: Switch) -> None:
         """Add the ports and routers of a switch."""
@@ -90,12 +112,18 @@ class _Holdings:
         for router, link in site.attached(switch, NAT, BALANCER):
             for use in router.claims.get(link.uuid, ()):
                 name = f'the {use.what} on router "{router.name}"'
-                holder = AddressHolder(_owner_of(use.row), ports[link.uuid], name, is_exclusive=True)
+                holder = AddressHolder(owner_of(use.row), ports[link.uuid], name, is_exclusive=True)
                 self.addresses.setdefault(use.address, []).append(holder)
+        for addresses, owner, role, is_routed in relied_on(site, switch):
+            name = f"{role} {addresses.text}" if is_routed else role
+            holder = AddressHolder(owner, f"{switch.uuid} {owner}", name, is_exclusive=False)
+            self.relied_on.append((addresses, holder))
+            if is_routed:
+                self.claims.append(_Claim(addresses, holder, "includes"))
 
     def _add_port(self, switch: Switch, uuid: str, port: Row) -> None:
         is_exclusive = not has_unknown_addresses(port)
-        holder = AddressHolder(_owner_of(port), uuid, f"the {switch.label(uuid)}", is_exclusive)
+        holder = AddressHolder(owner_of(port), uuid, f"the {switch.label(uuid)}", is_exclusive)
         its_addresses = set()
         for mac, addresses in map(parse_numbers, switch.entries(uuid)):
             its_addresses.update(addresses)
@@ -106,7 +134,7 @@ class _Holdings:
                 self.addresses.setdefault(address, []).append(holder)
         for subnet in _permitted_subnets(port):
             if subnet.first not in its_addresses and not is_link_local(subnet.first):
-                self.subnets.append((subnet, holder))
+                self.claims.append(_Claim(subnet, holder, "may use, by its port security,"))
 
     def overlaps(self, owner: str) -> Iterator[Overlap]:
         """Return the overlaps in which a row of an owner is the user."""
@@ -116,12 +144,29 @@ class _Holdings:
         for mac, holders in self.macs.items():
             for user, holder in _pairs(holders, owner):
                 yield Overlap(mac, user, holder, is_certain=user.is_exclusive or holder.is_exclusive)
-        users = {subnet: user for subnet, user in self.subnets if user.owner == owner}  # one for each subnet is enough
-        addresses = sorted(self.addresses) if users else []
-        for subnet, user in users.items():
-            for address in addresses[bisect_left(addresses, subnet.first) : bisect_right(addresses, subnet.last)]:
-                for holder in self.addresses[address]:
-                    yield Overlap(text_of(address), user, holder, is_certain=False, is_only_permitted=True)
+
+        of_others = {(subnet, holder.owner): holder for subnet, holder in self.relied_on if holder.owner != owner}
+        for (subnet, _other), holder in of_others.items():
+            for address, user in self._within(subnet):
+                if user.owner == owner:
+                    yield Overlap(text_of(address), user, holder, is_certain=False)
+
+        claims = {claim.subnet: claim for claim in self.claims if claim.user.owner == owner}  # one for each is enough
+        for subnet, user, verb in claims.values():
+            for address, holder in self._within(subnet):
+                yield Overlap(text_of(address), user, holder, False, verb)
+            for (other, _owner), holder in of_others.items():
+                if other.overlaps(subnet):
+                    yield Overlap(text_of(max(subnet.first, other.first)), user, holder, False, verb)
+
+    def _within(self, subnet: SubnetRange) -> Iterator[tuple[int, AddressHolder]]:
+        addresses = self._sorted_addresses
+        for address in addresses[bisect_left(addresses, subnet.first) : bisect_right(addresses, subnet.last)]:
+            yield from ((address, holder) for holder in self.addresses[address])
+
+    @cached_property
+    def _sorted_addresses(self) -> list[int]:
+        return sorted(self.addresses)
 
 
 def _permitted_subnets(port: Row) -> Iterator[SubnetRange]:
@@ -177,13 +222,9 @@ def _report(clashes: list[Clash], plan: TreePlan) -> None:
         plan.current.warnings.append(Diagnostic("address_of_other_owner", clash.address, clash.text, remedy))
 
 
-def _owner_of(row: Row) -> Optional[str]:
-    return (row.get("external_ids") or {}).get(OWNER_KEY)
-
-
 def _can_add_address(change: RowChange) -> bool:
     if change.after is None:
-        return False
+        return change.entity.table in (NAT, POLICY)  # a subnet without them is routed
     if change.entity.table == BALANCER:  # its backends change more often
         return bool(change.after.get("vips", {}).keys() - (change.before or {}).get("vips", {}).keys())
     return change.entity.table in (PORT, ROUTER, ROUTER_PORT, NAT, GROUP)
@@ -225,9 +266,8 @@ def _clashes(site: AddressModel, localnets: Table, segments: Collection[_Segment
         ports = [uuid for uuid, localnet in localnets.items() if _segment_of(localnet) == segment]
         for switch in site.switches(site.rows.find(SWITCH, "ports", ports)):
             holdings.add_switch(site, switch)
-        for address, user, holder, is_certain, is_only_permitted in holdings.overlaps(owner):
+        for address, user, holder, is_certain, verb in holdings.overlaps(owner):
             if holder.owner and holder.owner != owner and user.port != holder.port:
-                verb = "may use, by its port security," if is_only_permitted else "has"
                 text = (
                     f"{user.name} {verb} {address}, which belongs to {holder.name} of {holder.owner} in the physical "
                     f'network "{segment.network}"'

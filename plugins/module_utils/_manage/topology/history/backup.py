@@ -24,6 +24,7 @@ from ..ownership.claims import Claims, is_key_of_others, listed
 from ..ownership.footprint import footprint_of
 from ..planner.owned_rows import changed_nodes
 from ..planner.plan import TreePlan
+from .manual_edits import wanted_rows
 
 
 def backup(client: Client, plan: TreePlan) -> Document:
@@ -41,6 +42,7 @@ def backup(client: Client, plan: TreePlan) -> Document:
         "borrowed": sorted(export.borrowed),
         "unset": _unset_columns(plan, export.borrowed),
         "footprint": footprint_of(plan.changes)._asdict(),
+        "wanted": wanted_rows(plan),
     }
     return {BACKUP: about, **export.document()}
 

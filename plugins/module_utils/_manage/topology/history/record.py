@@ -24,6 +24,7 @@ from ...rows.operations import Operation
 from ..document.diff import count, digest
 from ..ownership.footprint import later_changes
 from ..ownership.journal import Entry, Journal, SiteId, time_of
+from ..ownership.source import Source
 from ..planner.plan import TreePlan
 from .backup_files import BackupFailed, Backups, discard
 from .interruption import Interruption, WouldInterrupt, confirmation, interruption_lines
@@ -44,6 +45,7 @@ class Record:
     :param backups: where a backup goes if the change deserves one.
     :param requires_backup: back up every change, and fail if that is impossible.
     :param repository: where the owner's document is kept; empty to forget it, and `None` to leave it as it is.
+    :param source: the commit of that document.
     :param undone: the id of the change that this one rolls back. It must still be the owner's last one.
     :param run: identifies the changes of several owners that are written together.
     :param summarize: returns the lines that tell a plan in the user's words.
@@ -62,6 +64,7 @@ class Record:
     backups: Optional[Backups] = None
     requires_backup: bool = False
     repository: Optional[str] = None
+    source: Optional[Source] = None
     undone: Optional[str] = None
     run: Optional[str] = None
     summarize: Optional[Callable[[Client, TreePlan], list[str]]] = None
@@ -131,6 +134,13 @@ class Record:
         }
         if self.run:
             self._entry["run"] = self.run
+        if self.undone:
+            self._entry["undone"] = self.undone
+        if self.source:
+            self._entry["commit"] = self.source.commit
+        if owner and (self.source or self.undone):
+            replaced = plan.journal.source(owner)
+            self._entry["replaced_source"] = replaced._asdict() if replaced else {}
         if plan.stopped_ports and owner != CLUSTER_OWNER:  # no other owner takes the names of its ports
             self._entry["stopped_ports"] = plan.stopped_ports
 
@@ -225,6 +235,17 @@ class Record:
             if not journal.has(self.id):
                 yield from journal.add(self.id, self._entry)
         yield from journal.set_repository(owner, self._repository_after(plan, journal.repository(owner)))
+        yield from journal.set_source(owner, self._source_after(plan, owner))
+
+    def _source_after(self, plan: TreePlan, owner: str) -> Optional[Source]:
+        """An owner that `apply` removes keeps a source, so that an old checkout does not bring it back unnoticed."""
+        journal = plan.journal
+        if self.source and (plan.changes or journal.repository(owner) not in (None, self.repository)):
+            return self.source._replace(user=self.user, change=self.id)
+        undone = journal.entries().get(self.undone, {}) if self.undone else {}
+        if isinstance(undone.get("replaced_source"), dict):
+            return Source.parse(undone["replaced_source"])
+        return None if plan.changes and plan.empties_owner else journal.source(owner)
 
     def _repository_after(self, plan: TreePlan, earlier: Optional[str]) -> Optional[str]:
         if plan.empties_owner:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The journal in NB_Global.external_ids.
 
-It has the last changes by documents, and for each owner its latest change, its claims and its repository.
+It has the last changes by documents, and for each owner its latest change, its claims, its repository and its commit.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from ...._base.ovsdb.client import Client, Select, guard, map_mutations
 from ...._ovn.tables.columns import JOURNAL_KEY
 from ...rows.operations import Operation
 from .claims import Claims, claims_from, listed
+from .source import Source
 
 Entry = dict[str, Any]
 CHANGE_ID = re.compile(r"\d{8}T\d{6}\.\d{6}Z-[0-9a-f]{8}")
@@ -27,6 +28,7 @@ _CHANGE = f"{JOURNAL_KEY}:change:"
 _LATEST = f"{JOURNAL_KEY}:latest:"
 _CLAIMS = f"{JOURNAL_KEY}:claims:"
 _REPOSITORY = f"{JOURNAL_KEY}:repository:"
+_SOURCE = f"{JOURNAL_KEY}:source:"
 _GLOBAL = Select("NB_Global", (), ("_uuid", "name", "external_ids"))
 
 
@@ -94,6 +96,20 @@ class Journal:
     def set_repository(self, owner: str, repository: Optional[str]) -> list[Operation]:
         """Return the operations that store or forget an owner's repository."""
         return self.swap(_REPOSITORY + owner, repository)
+
+    def source(self, owner: str) -> Optional[Source]:
+        """Return where the last document that `apply` has written for an owner has come from."""
+        if _SOURCE + owner not in self.keys:
+            return None
+        fields = self._parsed(_SOURCE + owner)
+        source = Source.parse(fields) if isinstance(fields, dict) else None
+        if source is None:
+            raise _invalid(_SOURCE + owner)
+        return source
+
+    def set_source(self, owner: str, source: Optional[Source]) -> list[Operation]:
+        """Return the operations that store or forget it."""
+        return self.swap(_SOURCE + owner, json.dumps(source._asdict()) if source else None)
 
     def set_latest(self, owner: str, change: str, alone: bool) -> list[Operation]:
         """Return the operations that make a change the owner's last one.

@@ -1,6 +1,6 @@
 ---
 # The last step of the apply playbook, whose module_defaults it uses. No sandbox knows the physical network.
-- name: Probe the old and the new next hops from the gateway chassis
+- name: Probe the old and the new next hops from the chassis
   northbound.ovn.health_info:
     observe: [{name: uplinks, arguments: {queries: "{{ item.queries }}"}}]
     private_key: "{{ hostvars[item.host].ovn_tls_private_key | default('/etc/ovn/tls/key.pem') }}"
@@ -12,14 +12,15 @@
     label: "{{ item.host }}"
   register: __ovn_probes
   timeout: "{{ __ovn_timeout.timeout }}"
-  ignore_errors: true # the answer names an uplink that could not be tested
+  ignore_errors: true # the answer names a next hop that could not be tested
   ignore_unreachable: true
 
-- name: Roll back if an uplink has gone dead
+- name: Apply the documents unless an uplink would go dead
   northbound.ovn.repository:
     step: apply
     probed:
-      first_step: {lines: "{{ __ovn_outcome.lines }}", pending: "{{ __ovn_outcome.pending }}"}
+      planned: "{{ __ovn_outcome.pending }}"
+      lines: "{{ __ovn_outcome.lines }}"
       results: "{{ __ovn_probes.results | default([]) | selectattr('observed', 'defined') | list }}"
   register: __ovn_outcome
   diff: true

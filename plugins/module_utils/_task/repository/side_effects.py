@@ -1,0 +1,80 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Warn about what a run does beyond its documents: it undoes manual edits, or ends the failover of a router."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import closing, suppress
+
+from ..._base.diagnostic import Diagnostic
+from ..._base.errors import OvsdbError, few
+from ..._base.ovsdb.client import Client, Select
+from ..._manage.repository.plan import RepositoryPlan
+from ..._manage.topology.document.nodes import BACKUP
+from ..._manage.topology.history.manual_edits import undone_edits
+from ..._ovn.failover import ADD_THIRD_CHASSIS, stop_together
+from ..._ovn.southbound.read import by_uuid, native_rows
+from ..document_file import read
+from ..module import southbound
+from .task import RepositoryTask
+
+_GROUPS = Select("HA_Chassis_Group", (), ("name", "ha_chassis", "ref_chassis"))
+_MEMBERS = Select("HA_Chassis", (), ("_uuid", "chassis"))
+_CHASSIS = Select("Chassis", (), ("_uuid", "name"))
+_BOUND = Select("Port_Binding", (("type", "==", ""), ("chassis", "!=", ["set", []])), ("logical_port", "chassis"))
+
+
+def undone_manual_edits(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[Diagnostic]:
+    """Compare each changing document with the one before it, if this host has the backup of that change."""
+    for owner in plan.changing:
+        change = task.journal.latest(owner)
+        file = task.backups(owner).find(change) if change else None
+        if file is None or owner in plan.errors:
+            continue
+        wanted = set(read(task.module, str(file)).get(BACKUP, {}).get("wanted", ()))
+        if edits := list(undone_edits(plan.changes[owner].outcome.plans[-1], wanted)):
+            remedy = "to keep it, add it to the document or to ovn_managed_elsewhere"
+            yield Diagnostic("manual_edit_undone", owner, f"this change undoes a manual edit: {few(edits)}", remedy)
+
+
+def lost_failovers(task: RepositoryTask, plan: RepositoryPlan) -> list[Diagnostic]:
+    """Warn if the last workloads of a chassis go, and two gateways have needed it as the third one."""
+    removed: dict[str, set[str]] = {"Logical_Switch_Port": set(), "Logical_Router_Port": set()}
+    changes = [change for owner in plan.changing for change in plan.changes[owner].outcome.changes]
+    for change in sorted(changes, key=lambda change: change.after is not None):  # a row that moves is created again
+        names = removed.get(change.entity.table, set())
+        if change.after is None:
+            names.add(change.where[-1])
+        else:
+            names.discard(change.where[-1])
+    if removed["Logical_Switch_Port"]:
+        with suppress(OvsdbError), closing(southbound(task.params)) as client:
+            return list(_lost_failovers(client, removed["Logical_Switch_Port"], removed["Logical_Router_Port"]))
+    return []
+
+
+def _lost_failovers(client: Client, ports: set[str], router_ports: set[str]) -> Iterator[Diagnostic]:
+    groups, members, chassis, bindings = native_rows(client, _GROUPS, _MEMBERS, _CHASSIS, _BOUND)
+    names = {row["_uuid"]: row["name"] for row in chassis}
+    chassis_of = {uuid: names.get(member["chassis"], "") for uuid, member in by_uuid(members).items()}
+    still_used = {names[row["chassis"]] for row in bindings if row["logical_port"] not in ports}
+
+    gateways_of = {group["name"]: {chassis_of[uuid] for uuid in group["ha_chassis"]} for group in groups}
+    for name, gateways in gateways_of.items():
+        before: set[str] = set()  # the chassis to which these gateways have BFD sessions
+        after: set[str] = set()
+        for group in groups:
+            others = gateways_of[group["name"]]
+            if len(others) > 1 and others & gateways:
+                with_workloads = {names[uuid] for uuid in group["ref_chassis"]}
+                before |= others | with_workloads
+                if group["name"] not in router_ports:
+                    after |= others | (with_workloads & still_used)
+        if name not in router_ports and stop_together(gateways, after) and not stop_together(gateways, before):
+            problem = (
+                f"after this change, it stops if either {' or '.join(sorted(gateways))} fails, because they lose their "
+                f"BFD sessions to {few(sorted(before - after))}"
+            )
+            yield Diagnostic("gateways_fail_together", name, problem, ADD_THIRD_CHASSIS)
