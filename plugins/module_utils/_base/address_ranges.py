@@ -47,14 +47,27 @@ class AddressRanges:
     def __bool__(self) -> bool:
         return bool(self._ranges)
 
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, AddressRanges) and self._ranges == other._ranges
+
+    def __hash__(self) -> int:
+        return hash(tuple(self._ranges))
+
     def __or__(self, other: AddressRanges) -> AddressRanges:
         return AddressRanges([*self._ranges, *other._ranges])
 
     def __and__(self, other: AddressRanges) -> AddressRanges:
-        return self - other._complement()
+        common = []
+        fewer, more = sorted((self._ranges, other._ranges), key=len)
+        for first, last in fewer:
+            start = max(0, bisect_right(more, (first, first)) - 1)
+            for other_first, other_last in more[start : bisect_right(more, (last, EVERYTHING[6].last))]:
+                if other_last >= first:
+                    common.append((max(first, other_first), min(last, other_last)))
+        return AddressRanges._of_ordered(common)
 
     def __sub__(self, other: AddressRanges) -> AddressRanges:
-        return (self._complement() | other)._complement()
+        return self & other._complement()
 
     def _complement(self) -> AddressRanges:
         gaps = []
@@ -63,7 +76,14 @@ class AddressRanges:
             gaps.append((start, first - 1))
             start = last + 1
         gaps.append((start, EVERYTHING[6].last))
-        return AddressRanges((first, last) for first, last in gaps if first <= last)
+        return AddressRanges._of_ordered([(first, last) for first, last in gaps if first <= last])
+
+    @classmethod
+    def _of_ordered(cls, ranges: list[tuple[int, int]]) -> AddressRanges:
+        """Take ranges that are already sorted, and have gaps between them."""
+        ordered = cls()
+        ordered._ranges = ranges
+        return ordered
 
     def has(self, address: str) -> bool:
         """Whether an address is among them."""

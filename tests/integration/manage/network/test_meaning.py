@@ -20,7 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.meaning.judge import judge
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 
 pytestmark = pytest.mark.slow
-FIXED_SEEDS = (0, 7)
+FIXED_SEEDS = (7, 1159)
 _COUNT = int(os.environ.get("SEEDS") or 10)
 _FIRST = int(os.environ.get("SEED") or time.time() // (24 * 3600) * _COUNT)  # the same in all workers of one day
 

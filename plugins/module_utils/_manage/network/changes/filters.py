@@ -103,6 +103,7 @@ FILTER_GROUPS = {
             GeneratedAcl((DROP,), ("drop", "reject"), "ip", _UNMATCHED),
             GeneratedAcl((DROP,), _TRACKS, "ip ct.new eth.mcast", _UNMATCHED),
             GeneratedAcl((DROP,), _TRACKS, "eth.mcast udp.src", _UNMATCHED + _DHCP_SERVERS),
+            GeneratedAcl((ABOVE_RULES,), _DROPS, "eth.mcast address", _HAIRPINS + _SUBNETS),
             GeneratedAcl((AUDIT_PRIORITY,), _TRACKS, "ip", _UNMATCHED),
             GeneratedAcl(_NEEDED, _ALLOWS, "nd nd_ra", REFUSALS),
             GeneratedAcl(

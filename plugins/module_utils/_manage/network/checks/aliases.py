@@ -50,8 +50,13 @@ def alias_warnings(network: DesiredNetwork, allocation: Allocation, stored: Stor
 def _translated_senders(
     network: DesiredNetwork, allocation: Allocation, addresses: RuleAddresses, stored: StoredNetwork, rule: Rule
 ) -> Iterator[Diagnostic]:
-    """Warn if the senders that an ingress rule names reach a member's floating IP from the router's address."""
+    """Warn if the senders that an ingress rule names reach a member's floating IP from the router's address.
+
+    If a member has no floating IP, the rule is evidently meant for the inside addresses.
+    """
     if not rule.is_ingress or rule.is_refusal or rule.remote is None:
+        return
+    if not all(member.floating for member in network.members(rule.group)):
         return
     is_stored = _is_stored(network, stored, rule)
     senders = addresses.workloads_in(rule.remote)

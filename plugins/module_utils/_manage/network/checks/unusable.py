@@ -52,6 +52,13 @@ class _ResolvedRule(NamedTuple):
     named: AddressRanges
 
 
+class _Reach(NamedTuple):
+    """The addresses of the clients that reach some backends."""
+
+    clients: AddressRanges
+    backends: list[str]
+
+
 class Usability:
     """Answers who can use the listeners and rules of one network."""
 
@@ -93,17 +100,17 @@ class Usability:
     def listener_warnings(self, balancer: Balancer, listener: Listener) -> Iterator[Diagnostic]:
         """Warn about ports that no client can use, and about clients that reach only some of the backends."""
         unusable = []
-        partial: dict[tuple[str, ...], list[str]] = {}  # the blocked backends, by the addresses of the clients
+        partial: dict[AddressRanges, list[str]] = {}  # the blocked backends, by the addresses of the clients
         for ports in self._alike_ports(listener):
             reached = self._clients_by_backend(balancer, listener, ports[0])
             anyone = AddressRanges()
-            for clients in reached.values():
+            for clients, _backends in reached:
                 anyone |= clients
             if not anyone and not self._waits_for_members(balancer, listener, ports[0]):
                 unusable += ports
-            for backend, clients in reached.items():
+            for clients, backends in reached:
                 if blocked := anyone - clients - listener.backends:
-                    partial.setdefault(tuple(blocked.texts()), []).append(backend)
+                    partial.setdefault(blocked, []).extend(backends)
 
         if unusable:
             yield Diagnostic(
@@ -114,7 +121,7 @@ class Usability:
                 "and an egress rule of the clients allow the backends",
             )
         for addresses, backends in partial.items():
-            names = self._names_of(AddressRanges.of_texts(addresses))
+            names = self._names_of(addresses)
             yield Diagnostic(
                 "some_backends_blocked",
                 listener.key,
@@ -132,24 +139,22 @@ class Usability:
             alike.setdefault(covered, []).append(outer)
         return list(alike.values())
 
-    def _clients_by_backend(self, balancer: Balancer, listener: Listener, port: int) -> dict[str, AddressRanges]:
-        """Return the addresses of the clients that reach each backend through one port."""
+    def _clients_by_backend(self, balancer: Balancer, listener: Listener, port: int) -> list[_Reach]:
+        """Return the clients that reach each kind of backend through one port."""
         version = version_of_text(listener.address)
         others = self._other_clients(balancer, version)
-        senders: dict[tuple[str, ...], AddressRanges] = {}  # by the backends that their rules allow
+        senders: dict[AddressRanges, AddressRanges] = {}  # by the backends that their rules allow
         for cohort in self._cohorts:
             if cohort.subnet.name in listener.clients and not cohort.subnet.segment:
-                allowed = tuple(self._allowed_backends(cohort.groups, listener, port).texts())
+                allowed = self._allowed_backends(cohort.groups, listener, port)
                 senders[allowed] = senders.get(allowed, AddressRanges()) | cohort.addresses.of_version(version)
-        targets = [AddressRanges.of_texts(allowed) for allowed in senders]
         is_public = not isinstance(balancer.link, Subnet)
 
-        clients_of_kind: dict[tuple[Groups, tuple[bool, ...]], AddressRanges] = {}
-        reached = {}
+        reached: dict[tuple[Groups, tuple[bool, ...]], _Reach] = {}
         for backend in balancer.backends:
-            is_allowed = tuple(self._addresses.is_among(backend, version, allowed) for allowed in targets)
+            is_allowed = tuple(self._addresses.is_among(backend, version, allowed) for allowed in senders)
             kind = tuple(backend.groups), is_allowed
-            if kind not in clients_of_kind:
+            if kind not in reached:
                 clients = others
                 for addresses, may_send in zip(senders.values(), is_allowed):
                     if may_send:
@@ -157,9 +162,9 @@ class Usability:
                 if is_public:  # it is not there for its own backends
                     clients -= listener.backends
                 admitted = self._admitted(tuple(backend.groups), listener.protocol, listener.ports[port])
-                clients_of_kind[kind] = clients & admitted
-            reached[backend.name] = clients_of_kind[kind]
-        return reached
+                reached[kind] = _Reach(clients & admitted, [])
+            reached[kind].backends.append(backend.name)
+        return list(reached.values())
 
     def _other_clients(self, balancer: Balancer, version: int) -> AddressRanges:
         """Return the possible clients of a listener whose egress rules are not this network's."""
@@ -271,7 +276,7 @@ class Usability:
             return False
 
         seen = self._seen_as(member) - self._denied(other.groups, not traffic.incoming, traffic)
-        if not seen & member.addresses:
+        if not seen & (member.addresses | self._further_senders):
             return False
         if not self._needs_rules(other.groups):
             return True

@@ -56,6 +56,7 @@ def add_filters(rows: SourcedDocument, network: DesiredNetwork, allocation: Allo
         raise e.for_task() from None
     if any(workload.groups for workload in network.workloads.values()):
         _close_excepted_listeners(rows, network, allocation)
+        _drop_multicasts_to_listeners(rows, network, allocation)
         _add_refusals_at_senders(rows, network, refusals)
         if refusals:
             _keep_link_local_packets_on_link(rows)
@@ -158,6 +159,16 @@ def _close_excepted_listeners(rows: SourcedDocument, network: DesiredNetwork, al
     by_name = {row["name"]: row for row in rows.document["port_groups"]}
     for closed in closed_listeners(network, allocation):
         add_acl(by_name[network.names.security_group(closed.rule.group)], closing_acl(network, closed))
+
+
+def _drop_multicasts_to_listeners(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation) -> None:
+    """A switch does not balance a multicast frame, so its rules would not see the backend that the router chooses."""
+    addresses = {address for balancer in network.balancers for address in allocation.of_balancer(balancer)}
+    name = network.names.internal_group(InternalGroup.DEFAULT_DENY)
+    for port_group in rows.document["port_groups"]:
+        if addresses and port_group["name"] == name:
+            to_listeners = among("dst", sorted(addresses))
+            add_acl(port_group, acl("from-lport", ABOVE_RULES, "drop", f"inport == @{name}", "eth.mcast", to_listeners))
 
 
 def _add_refusals_at_senders(rows: SourcedDocument, network: DesiredNetwork, refusals: list[RefusingRule]) -> None:
