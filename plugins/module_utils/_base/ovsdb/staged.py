@@ -28,7 +28,7 @@ class StagedClient(Client):
     """A client that writes nothing. `operations` is the transaction that would write everything it was given.
 
     The server evaluates the guards in that transaction after the operations before them, so they see the same rows as
-    `select` did.
+    `select` did. Each select is sent to the server only once, so that many plans can share its rows.
     """
 
     def __init__(self, client: Client) -> None:  # pylint: disable=super-init-not-called
@@ -40,6 +40,8 @@ class StagedClient(Client):
         self.seed = ""  # equal seeds give equal uuids to the rows of equal transactions
         self._client = client
         self._rows: dict[str, dict[str, Values]] = defaultdict(dict)  # inserted and changed, by table and uuid
+        self._inserted: set[str] = set()
+        self._results: dict[str, list[dict[str, Any]]] = {}  # of the server, by the text of the select
 
     @property
     def remote(self) -> str | None:
@@ -68,11 +70,22 @@ class StagedClient(Client):
         """Return the rows of each select after the staged operations."""
         self._client.deadline = self.deadline
         asked = [_with_uuid_column(select) if self._differs(select.table) else select for select in selects]
-        results = self._client.select(*asked)
+        results = self._stored(asked)
         for index, select in enumerate(selects):
             if self._differs(select.table) and select.can_match(self.schema):
                 results[index] = self._overlay(select, results[index])
         return results
+
+    def _stored(self, selects: list[Select]) -> list[list[dict[str, Any]]]:
+        keys = [*map(repr, selects)]
+        unknown = {key: select for key, select in zip(keys, selects) if key not in self._results}
+        if unknown:
+            self._results.update(zip(unknown, self._client.select(*unknown.values())))
+        return [[*map(dict, self._results[key])] for key in keys]  # callers change the rows
+
+    def forget_results(self) -> None:
+        """Read all rows from the server again."""
+        self._results.clear()
 
     def _differs(self, table: str) -> bool:
         return bool(self._rows[table] or self.deleted[table] or self.hidden.get(table))
@@ -185,7 +198,12 @@ class StagedClient(Client):
             for uuid in changes.deleted(table):
                 self._rows[table].pop(uuid, None)
                 self.deleted[table].add(uuid)
-        self.operations += operations
+        self.operations += [operation for operation in operations if not self._guards_new_row(operation)]
+        self._inserted.update(operation["uuid"] for operation in operations if operation["op"] == "insert")
+
+    def _guards_new_row(self, operation: Operation) -> bool:
+        """Whether an operation guards a row that this transaction inserts, and that no other client can change."""
+        return operation["op"] == "wait" and selected_uuid(operation["where"]) in self._inserted
 
     def _rows_after(self, changes: Changes, table: str) -> dict[str, Values]:
         columns = [self.schema.column(table, name) for name in self.schema.columns(table)]

@@ -75,7 +75,7 @@ class RepositoryPlan:
         # A later owner's digest can contain the uuids of new rows, so each run must choose the same ones.
         staged.seed = f"{self._journal.site.uuid} {owner} {self._journal.latest(owner)}"
         try:
-            change = document.apply(staged, self._new_record(document))
+            change = self._apply(document)
         except DOCUMENT_ERRORS as e:
             self.errors[owner] = e
             return
@@ -83,6 +83,13 @@ class RepositoryPlan:
         self.errors.pop(owner, None)
         self.changes.pop(owner, None)
         self.changes[owner] = change
+
+    def _apply(self, document: OwnerDocument) -> OwnerChange:
+        """An error only counts for fresh rows, since another client can have changed some between two reads."""
+        with suppress(*DOCUMENT_ERRORS):
+            return document.apply(self.staged, self._new_record(document))
+        self.staged.forget_results()
+        return document.apply(self.staged, self._new_record(document))
 
     def _exchange(self, documents: Sequence[OwnerDocument]) -> None:
         """Plan owners that wait for each other's names or addresses: each ignores the rows that the others remove."""
