@@ -87,9 +87,8 @@ class _Trial:
         remotes = {"remotes": daemons.nb.remotes, "sb_remotes": daemons.sb.remotes}
         results = [run_module("network", {**remotes, **definition}, warnings=True) for definition in definitions]
         self._definitions, self._results = definitions, results
-        self._site = Site(
-            Network(definition, result["addresses"]) for definition, result in zip(definitions, results, strict=True)
-        )
+        pairs = zip(definitions, results, strict=True)
+        self._site = Site((Network(definition, result["addresses"]) for definition, result in pairs), release)
         self._homes = {
             name: given["chassis"][0] for definition in definitions for name, given in definition["workloads"].items()
         }

@@ -87,7 +87,8 @@ class Route(NamedTuple):
 class Site:
     """Networks on one uplink."""
 
-    def __init__(self, networks: Iterable[Network]) -> None:
+    def __init__(self, networks: Iterable[Network], release: str = "25.03") -> None:
+        self._translates_replies = release < "26.03"
         self.networks = {network.name: network for network in networks}
         self.workloads = [workload for network in self.networks.values() for workload in network.workloads.values()]
 
@@ -254,10 +255,9 @@ class Site:
         if subnet and subnet.is_physical:
             return self._inside(connection, network)
         if subnet and subnet.outside[version] == "routed":
-            # The reply gets the floating IP as its source. A backend needs a way out, as for its own connections.
             is_balanced = (destination, service) in network.listeners
             return [
-                route._replace(returns=_replies_to_routed_address(route.receiver, connection, is_balanced))
+                route._replace(returns=self._replies_to_routed_address(route.receiver, connection, is_balanced))
                 for route in self._inside(connection, network)
             ]
         if subnet:
@@ -266,6 +266,17 @@ class Site:
             return self._to_backends(connection, listener, source)
         holders = [workload for workload in network.workloads.values() if workload.floating.get(version) == destination]
         return [_plain_route(holder, connection._replace(source=source)) for holder in holders]
+
+    def _replies_to_routed_address(self, receiver: Workload, connection: Connection, is_balanced: bool) -> bool:
+        """A backend needs a way out, as for its own connections. A reply must not get the floating IP as its source."""
+        destination = connection.destination
+        version = destination.version
+        if is_balanced:
+            return _source_on_uplink(receiver, receiver.own[version]) is not None
+        is_hidden = self._translates_replies and destination == receiver.own[version] and version in receiver.floating
+        if is_hidden and connection.service.protocol == "icmp":
+            raise NotStated("ping accepts a reply from another address")
+        return not is_hidden
 
     def _belongs_to(self, network: Network, address: Address) -> bool:
         if network.subnet_of(address) or address in network.public_addresses():
@@ -373,17 +384,6 @@ def _source_at_floating_ips(sender: Workload, source: Address) -> Address | None
     """For the floating IPs of its own network, a routed subnet uses SNAT too."""
     translated = _source_on_uplink(sender, source)
     return sender.network.router[source.version] if translated == source else translated
-
-
-def _replies_to_routed_address(receiver: Workload, connection: Connection, is_balanced: bool) -> bool:
-    destination = connection.destination
-    version = destination.version
-    if is_balanced:
-        return _source_on_uplink(receiver, receiver.own[version]) is not None
-    is_translated = destination == receiver.own[version] and version in receiver.floating
-    if is_translated and connection.service.protocol == "icmp":
-        raise NotStated("ping accepts a reply from another address")
-    return not is_translated
 
 
 def _rejects_flooded_packets(workload: Workload) -> bool:

@@ -41,7 +41,7 @@ def taken_shared_addresses(network: DesiredNetwork, allocation: Allocation) -> I
 
 
 def hidden_routed_addresses(network: DesiredNetwork, allocation: Allocation) -> Iterator[Diagnostic]:
-    """Warn that a floating IP hides a routed address. OVN translates the source of replies too."""
+    """Warn that a floating IP hides a routed address. Older OVN releases translate replies too."""
     for name, workload in network.workloads.items():
         if not workload.floating:
             continue
@@ -51,7 +51,7 @@ def hidden_routed_addresses(network: DesiredNetwork, allocation: Allocation) -> 
                 yield Diagnostic(
                     "floating_ip_hides_routed_address",
                     f"workloads.{name}.floating_ip",
-                    f"external clients cannot connect to the routed address {address}, because the replies come from "
-                    "the floating IP",
+                    f"before OVN 26.03, external clients may be unable to connect to the routed address {address}, "
+                    "because the replies come from the floating IP",
                     "let them use the floating IP, or remove it",
                 )
