@@ -25,6 +25,7 @@
     next_hops_unused: A routing policy uses only some of its next hops.
     option_without_effect: An option has no effect together with the other values.
     port_group_not_in_switch: OVN skips a rule in a switch where one of its port groups has no port.
+    port_group_lost: The Southbound lacks members of a port group, so its ACLs have no effect. The `health` playbook reports this too.
     port_without_binding: OVN ignores a port.
     removed_row_in_use: A rule still names a removed address set, port group or meter.
     route_repeated: ovn-northd writes an existing route twice.

@@ -150,6 +150,7 @@ ACCEPTABLE_CODES = (
     "port_blocked",
     "port_disabled",
     "port_down",
+    "port_group_lost",
     "port_group_not_in_switch",
     "port_moves",
     "port_names_reused",

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 from uuid import NAMESPACE_OID, uuid4, uuid5
 
@@ -16,6 +16,7 @@ from .changes import Changes, Operation, Values, selected_uuid, uuids_in
 from .client import Client, Select
 from .remotes import Server
 from .removals import Removals
+from .reused_rows import reuse_row
 from .schema import Schema, SchemaColumn
 from .wire import matches, wire_of, with_uuids
 
@@ -29,9 +30,11 @@ class StagedClient(Client):
 
     The server evaluates the guards in that transaction after the operations before them, so they see the same rows as
     `select` did. Each select is sent to the server only once, so that many plans can share its rows.
+
+    :param reusing: tables with unique names, in which a new row takes over the deleted row with its name.
     """
 
-    def __init__(self, client: Client) -> None:  # pylint: disable=super-init-not-called
+    def __init__(self, client: Client, reusing: Collection[str] = ()) -> None:  # pylint: disable=super-init-not-called
         self.database = client.database
         self.deadline = client.deadline
         self.operations: list[Operation] = []
@@ -41,6 +44,7 @@ class StagedClient(Client):
         self._client = client
         self._rows: dict[str, dict[str, Values]] = defaultdict(dict)  # inserted and changed, by table and uuid
         self._inserted: set[str] = set()
+        self._reusable: dict[str, dict[str, str]] = {table: {} for table in reusing}  # uuids of deleted rows, by name
         self._results: dict[str, list[dict[str, Any]]] = {}  # of the server, by the text of the select
 
     @property
@@ -151,6 +155,8 @@ class StagedClient(Client):
     def _uuid_for(self, insert: Operation) -> str:
         if self.schema.has_one_row(insert["table"]):
             return str(uuid4())  # it identifies the database
+        if deleted := self._reusable.get(insert["table"], {}).get(insert["row"].get("name")):
+            return deleted
         identity = [self.seed, insert["table"], insert["uuid-name"], insert["row"].get("name")]
         return str(uuid5(NAMESPACE_OID, ascii(identity)))
 
@@ -193,13 +199,33 @@ class StagedClient(Client):
     def _stage(self, operations: list[Operation]) -> None:
         changes = Changes(self.schema, operations)
         written = {table: self._rows_after(changes, table) for table in changes.tables}
+        for table in changes.tables.intersection(self._reusable):
+            self._reusable[table].update(self._uuids_by_name(table, changes.deleted(table)))
+        for operation in operations:
+            self._append(operation)
         for table, rows in written.items():
             self._rows[table].update(rows)
             for uuid in changes.deleted(table):
                 self._rows[table].pop(uuid, None)
                 self.deleted[table].add(uuid)
-        self.operations += [operation for operation in operations if not self._guards_new_row(operation)]
-        self._inserted.update(operation["uuid"] for operation in operations if operation["op"] == "insert")
+
+    def _uuids_by_name(self, table: str, uuids: Collection[str]) -> dict[str, str]:
+        results = self.select(*(Select(table, (("_uuid", "==", ["uuid", uuid]),), ("_uuid", "name")) for uuid in uuids))
+        return {row["name"]: row["_uuid"][1] for rows in results for row in rows}
+
+    def _append(self, operation: Operation) -> None:
+        if self._guards_new_row(operation):
+            return
+        if operation["op"] != "insert":
+            self.operations.append(operation)
+            return
+        table = operation["table"]
+        if self._reusable.get(table, {}).pop(operation["row"].get("name"), None):
+            self.deleted[table].remove(operation["uuid"])
+            self.operations.append(reuse_row(self.schema, self.operations, operation))
+        else:
+            self._inserted.add(operation["uuid"])
+            self.operations.append(operation)
 
     def _guards_new_row(self, operation: Operation) -> bool:
         """Whether an operation guards a row that this transaction inserts, and that no other client can change."""

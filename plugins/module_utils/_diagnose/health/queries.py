@@ -15,6 +15,7 @@ from ..._manage.address_conflicts.check import all_contradictions
 from ..._manage.any_table.query import query
 from ..._ovn.network.generated import AUDIT_PRIORITY, auditing_networks
 from ..._ovn.southbound.chassis import chassis_info
+from ..._ovn.southbound.lost_groups import lost_port_groups
 from ..._ovn.southbound.port_reasons import port_results
 from ..._ovn.southbound.ports import find_ports
 from ..._ovn.southbound.read import native_rows
@@ -92,8 +93,11 @@ def _next_hops(northbound: Client, southbound: Client) -> Result:
     return {"hops": [hop.to_result() for hop in HopFinder(northbound, southbound).find()]}
 
 
-def _rules(northbound: Client, _southbound: Client) -> Result:
-    return {"rules": [rule._asdict() for rule in sorted(unparsable_rules(northbound))]}
+def _rules(northbound: Client, southbound: Client) -> Result:
+    return {
+        "rules": [rule._asdict() for rule in sorted(unparsable_rules(northbound))],
+        "lost_groups": lost_port_groups(northbound, southbound),
+    }
 
 
 def _subnets(northbound: Client, _southbound: Client) -> Result:

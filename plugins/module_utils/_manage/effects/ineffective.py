@@ -28,6 +28,7 @@ from ..._base.ovsdb.view import View
 from ..._ovn.nat_ports import ROUTER_COLUMNS, gateway_ports, port_with_network_of
 from ..._ovn.relations import bound_chassis, has_dynamic_addresses, is_gateway_port
 from ..._ovn.southbound.learned_routes import cannot_learn
+from ..._ovn.southbound.lost_groups import LOSS, RECOMPUTE, lost_port_groups
 from ..._ovn.southbound.read import GLOBAL, Row, native_rows, rows_of, where, with_external_id
 from ..._ovn.southbound.wait import PAUSE, incremented, synchronise, wait_for
 from ..._ovn.tables.named import label_of
@@ -36,6 +37,7 @@ from .missing_chassis import REFERRING, missing_chassis
 from .offline_backends import wait_for_backends
 
 PORTS = "Logical_Switch_Port"
+PORT_GROUPS = "Port_Group"
 ROUTER_PORTS = "Logical_Router_Port"
 ROUTERS = "Logical_Router"
 ROUTES = "Logical_Router_Static_Route"
@@ -131,7 +133,7 @@ def _without_effect(
     reported_next_hops: Collection[str],
 ) -> list[Diagnostic]:
     rows = _with_dependents(client, rows)
-    if not any(rows.get(table) for table in (*TABLES, PORTS, ROUTER_PORTS, *REFERRING, *CLAIMING)):
+    if not any(rows.get(table) for table in (*TABLES, PORTS, PORT_GROUPS, ROUTER_PORTS, *REFERRING, *CLAIMING)):
         return []
     warnings: list[Diagnostic] = []
     with suppress(OvsdbError), closing(southbound()) as sb:
@@ -141,6 +143,8 @@ def _without_effect(
             warnings += _without_flows(client, sb, table, rows.get(table, ()), reported_next_hops)
         warnings += _unassigned(client, southbound, rows.get(PORTS, ()))
         warnings += _without_binding(client, sb, rows)
+        for group in lost_port_groups(client, sb, rows.get(PORT_GROUPS, ())):
+            warnings.append(Diagnostic("port_group_lost", f"{PORT_GROUPS} {group}", LOSS, RECOMPUTE))
         warnings += [
             *missing_chassis(client, sb, rows),
             *taken_tunnel_keys(client, rows),

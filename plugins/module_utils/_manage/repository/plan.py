@@ -21,6 +21,7 @@ from .documents import OwnerChange, OwnerDocument
 DOCUMENT_ERRORS = (InvalidValue, Conflict, NotFound, Ambiguous, SchemaMismatch)
 
 _EXCHANGED = (PORTS, "NAT", "Load_Balancer")  # the rows that hold global names and public addresses
+_REUSED = ("Port_Group",)  # some releases of ovn-northd lose a group that one transaction deletes and inserts
 _UNSETTLED = Diagnostic(
     "documents_conflict", "", "another document of this run changes its rows again, so the next run will find a change"
 )
@@ -36,7 +37,7 @@ class RepositoryPlan:
     def __init__(
         self, client: Client, new_record: Callable[[OwnerDocument], Record], restart_timeout: Callable[[Client], None]
     ) -> None:
-        self.staged = StagedClient(client)
+        self.staged = StagedClient(client, _REUSED)
         self.changes: dict[str, OwnerChange] = {}
         self.errors: dict[str, OvsdbError] = {}
         self._new_record = new_record

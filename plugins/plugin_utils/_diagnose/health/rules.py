@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.lost_groups import LOSS, RECOMPUTE
+
 from .report import About, HealthReport
 from .site import CheckedSite
 
@@ -27,6 +29,13 @@ def check_rules_can_be_parsed(report: HealthReport, site: CheckedSite) -> None:
             )
     if not rules.value:
         report.state.append("the matches of all ACLs, policies, NAT and QoS rules are valid")
+
+
+def check_port_groups(report: HealthReport, site: CheckedSite) -> None:
+    """Name each port group whose members the Southbound lacks."""
+    for group in site.lost_groups.value or ():
+        remedy = f"To restore it, {RECOMPUTE}."
+        report.problem("port_group_lost", About.RULES, f"{LOSS}.", f"port group {group}", remedy=remedy)
 
 
 def check_rules_are_enforced(report: HealthReport, site: CheckedSite) -> None:

@@ -167,6 +167,7 @@ class CheckedSite:
         self.uplinks = self._results("uplinks", inventory.chassis, "replies", parse_hop_replies)
         self.address_holders = self._results("holders", inventory.chassis, "replies", parse_hop_replies)
         self.unparsable_rules = self._query("rules", "rules", parse_unparsable_rules)
+        self.lost_groups: QueryResult[list[str]] = self._query("rules", "lost_groups", itemgetter("lost_groups"))
         self.subnets = self._query("subnets", "mtus", SubnetSettings.parse)
         # Routes change seldom, so they count even if a database does not work.
         advertised = self._registered("advertised", inventory.central)

@@ -89,6 +89,7 @@ STEPS = (
     ports.check_backends_have_started,
     next_hops.check_next_hops,
     rules.check_rules_can_be_parsed,
+    rules.check_port_groups,
     rules.check_rules_are_enforced,
     routers.check_standby_gateways,
     routers.check_failover,

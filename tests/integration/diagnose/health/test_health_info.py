@@ -65,6 +65,7 @@ def findings(site: Site) -> list[HealthFinding]:
     for step in (
         next_hops.check_next_hops,
         rules.check_rules_can_be_parsed,
+        rules.check_port_groups,
         routers.check_standby_gateways,
         subnets.check_disabled_links,
     ):
@@ -116,6 +117,17 @@ def test_rule_that_ovn_cannot_parse(site: Site) -> None:
     assert finding.diagnostic.message.startswith("OVN ignores the ACL postgres: there is no address set web_server.")
     change(site, "create Address_Set name=web_server")
     assert findings(site) == []
+
+
+def test_port_group_that_the_southbound_lacks(site: Site) -> None:
+    change(site, "pg-add empty -- pg-add my_servers vpn")
+    assert findings(site) == []
+    site.northd.pause()
+    site.sb.ctl("--all", "destroy", "Port_Group")
+    (finding,) = findings(site)
+    site.northd.resume()
+    assert (finding.severity, finding.where) == (Severity.PROBLEM, "port group my_servers")
+    assert "inc-engine/recompute" in finding.diagnostic.text
 
 
 def test_router_with_one_gateway(site: Site) -> None:
