@@ -5,3 +5,4 @@ security_fixes:
     playbook, and tasks with ``wait``, report a group whose members the Southbound lacks.
 minor_changes:
   - apply and drift playbooks - read each row once for all documents, and send no guards for rows that the same transaction inserts.
+  - network and health - warn when an uplink has nearly more routers than OVN can serve.

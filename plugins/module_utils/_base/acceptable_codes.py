@@ -208,6 +208,7 @@ ACCEPTABLE_CODES = (
     "unknown_variable",
     "unmatched_without_groups",
     "unowned_rows_kept",
+    "uplink_crowded",
     "uplink_loop",
     "uplink_service_stopped",
     "uplink_unknown",

@@ -13,6 +13,7 @@ from ..._base.diagnostic import condensed
 from ..._base.ovsdb.client import Client, Select
 from ..._manage.address_conflicts.check import all_contradictions
 from ..._manage.any_table.query import query
+from ..._ovn.crowded_uplinks import crowded_uplinks
 from ..._ovn.network.generated import AUDIT_PRIORITY, auditing_networks
 from ..._ovn.southbound.chassis import chassis_info
 from ..._ovn.southbound.lost_groups import lost_port_groups
@@ -105,6 +106,7 @@ def _subnets(northbound: Client, _southbound: Client) -> Result:
     return {
         "mtus": [mtu._asdict() for mtu in sorted(subnets.mtus())],
         "disabled": [link._asdict() for link in sorted(subnets.disabled_links())],
+        "crowded": [warning.to_result() for warning in sorted(crowded_uplinks(northbound))],
     }
 
 

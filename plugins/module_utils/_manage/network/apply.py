@@ -15,6 +15,7 @@ from typing import Any, NamedTuple, Optional
 from ..._base.diagnostic import Diagnostic
 from ..._base.errors import OvsdbError
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn.crowded_uplinks import crowded_by_new_router
 from ..._ovn.match.task import Matches
 from ..._ovn.network.read import read_stored_network
 from ..._ovn.network.rows import PORTS, SWITCHES
@@ -229,6 +230,8 @@ class _Attempt:
             yield from confusion_warnings(network, site.links, site.release)
         yield from open_route_warnings(network, stored.route_prefixes)
         yield from shared_segments(network, stored, others)
+        if site.physical and site.physical.switch != self.compiled.assigned.switch:
+            yield from crowded_by_new_router(self.client, site.physical.switch)
 
     def _peer_warnings(self) -> Iterator[Diagnostic]:
         links = self.compiled.site.links

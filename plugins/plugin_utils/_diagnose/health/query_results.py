@@ -224,15 +224,20 @@ class ProviderNetworks(NamedTuple):
 
 
 class SubnetSettings(NamedTuple):
-    """The MTUs and the disabled links of all subnets."""
+    """The MTUs and the disabled links of all subnets, and the warnings about uplinks with too many routers."""
 
     mtus: list[SubnetMtu]
     disabled: list[DisabledLink]
+    crowded: list[Diagnostic]
 
     @classmethod
     def parse(cls, result: Result) -> SubnetSettings:
         """Read the result of the query."""
-        return cls([SubnetMtu(**mtu) for mtu in result["mtus"]], [DisabledLink(**link) for link in result["disabled"]])
+        return cls(
+            [SubnetMtu(**mtu) for mtu in result["mtus"]],
+            [DisabledLink(**link) for link in result["disabled"]],
+            [Diagnostic(**warning) for warning in result["crowded"]],
+        )
 
 
 def parse_next_hops(result: Result) -> list[RouterHop]:

@@ -82,6 +82,7 @@ STEPS = (
     routers.check_mac_aging,
     southbound.check_drained_chassis,
     subnets.check_disabled_links,
+    subnets.check_routers_on_uplinks,
     ports.check_disabled_ports,
     ports.check_links_of_workloads,
     ports.check_some_workload_is_attached,

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Report subnets that a disabled link cuts off, or whose MTU does not fit into the tunnels."""
+"""Report subnets that a disabled link cuts off, whose MTU does not fit into the tunnels, or with too many routers."""
 
 from __future__ import annotations
 
@@ -30,6 +30,13 @@ def check_disabled_links(report: HealthReport, site: CheckedSite) -> None:
             remedy=remedy,
             commands=[nbctl("set", link.table, link.name, "enabled=true")],
         )
+
+
+def check_routers_on_uplinks(report: HealthReport, site: CheckedSite) -> None:
+    """Warn about uplinks that have nearly more routers than OVN can serve."""
+    for crowded in site.subnets.value.crowded if site.subnets.value else ():
+        remedy = "Move some networks to an uplink in another VLAN."
+        report.warning(crowded.code, About.ROUTERS, f"{crowded.message}.", crowded.object, remedy=remedy)
 
 
 def check_mtus_fit_tunnels(report: HealthReport, site: CheckedSite) -> None:

@@ -68,6 +68,7 @@ def findings(site: Site) -> list[HealthFinding]:
         rules.check_port_groups,
         routers.check_standby_gateways,
         subnets.check_disabled_links,
+        subnets.check_routers_on_uplinks,
     ):
         step(report, checked)
     return report.findings
@@ -128,6 +129,22 @@ def test_port_group_that_the_southbound_lacks(site: Site) -> None:
     site.northd.resume()
     assert (finding.severity, finding.where) == (Severity.PROBLEM, "port group my_servers")
     assert "inc-engine/recompute" in finding.diagnostic.text
+
+
+@pytest.mark.also_on_sid
+def test_uplink_with_many_routers(site: Site) -> None:
+    ports = [f"lsp-add public r{number} -- lsp-set-type r{number} router" for number in range(118)]
+    change(site, " -- ".join(ports))
+    assert findings(site) == []
+
+    uplink = {"network": "public", "vlan": 7, "gateway": "192.0.2.254/24", "addresses": "192.0.2.20-192.0.2.29"}
+    network = {"name": "shop", "uplink": uplink, "subnets": {"main": {"cidr": "10.1.0.0/24"}}}
+    task = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, **network}
+    expected = ["switch public"] if max(suites()) < "26.03" else []
+    for warned in (expected, []):
+        diagnostics = run_module("network", task, warnings=True).get("diagnostics", [])
+        assert [found["object"] for found in diagnostics if found["code"] == "uplink_crowded"] == warned
+    assert [finding.where for finding in findings(site) if finding.diagnostic.code == "uplink_crowded"] == expected
 
 
 def test_router_with_one_gateway(site: Site) -> None:

@@ -1182,7 +1182,8 @@ def test_unclaimed_gateway_and_dead_tunnels(standby: str) -> None:
 @pytest.mark.parametrize(("is_managed", "kind"), [(True, "problems"), (False, "warnings")])
 def test_mtu_of_a_subnet_must_fit_the_tunnels(is_managed: bool, kind: str) -> None:
     hosts = site()
-    hosts["c1"]["subnets"] = {"mtus": [{"title": "web", "mtu": 1442, "is_managed": is_managed}], "disabled": []}
+    mtus = [{"title": "web", "mtu": 1442, "is_managed": is_managed}]
+    hosts["c1"]["subnets"] = {"mtus": mtus, "disabled": [], "crowded": []}
     assert report(hosts)[kind] == []
     hosts["h2"]["controller"]["chassis"]["mtu"].update(underlay=1300, workloads=1242)
     (found,) = report(hosts)[kind]
