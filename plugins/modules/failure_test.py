@@ -195,12 +195,12 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._task.copied_network import (
-    copy_site,
     find_programs,
     schema,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import COPY_SPEC, NB_SPEC, SB_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.proposed_network import copy_with_changes
 from ansible_collections.northbound.ovn.plugins.module_utils._task.sliced_site import SliceRequest, serve_slice
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.chassis import CHASSIS_PROGRAMS
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site import SITE_PROGRAMS
@@ -238,7 +238,7 @@ def main() -> None:
             params["timeout"] = min(params["timeout"], DATABASES)
             programs = find_programs(module, [*SITE_PROGRAMS, *CHASSIS_PROGRAMS, "ovsdb-client"])
             serve_slice(module, stack, request)
-            site, bindings, _network = copy_site(module, daemons, programs, request)
+            site, bindings, _network = copy_with_changes(module, daemons, programs, request)
             site.start()
             report = run_failure_test(
                 daemons, programs, schema(programs, "ovs-vswitchd", "vswitch"), site, bindings, scope

@@ -380,6 +380,7 @@ from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._task.lazy_copy import copy_as_proposed
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.one_packet import (
@@ -452,7 +453,9 @@ def main() -> None:
         )
         return packet.result(packet.outcomes()[0])
 
-    guarded(module, lambda: {"changed": False, **answer(module, question, obstacle(params))})
+    guarded(
+        module, lambda: {"changed": False, **answer(module, question, obstacle(params), copy_site=copy_as_proposed)}
+    )
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing, contextmanager
-from typing import Any, Optional
+from typing import TYPE_CHECKING, Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -25,6 +25,9 @@ from .._verify.trace.reader import Reader
 from .module import COPY_SPEC, SB_SPEC, SOUTHBOUND, TRACE_SPEC, has_change, has_no_site, tls, traced_northbound
 from .sliced_site import SliceRequest, serve_slice
 from .warning_module import warn
+
+if TYPE_CHECKING:
+    from .copied_network import CopySite
 
 AUTO = "auto"
 ANSWER_SPEC: dict[str, Any] = {
@@ -43,7 +46,10 @@ class _Copy:
     With `answer_by: auto`, the `reason` why there can be none is only noted. A copy that breaks is an error.
     """
 
-    def __init__(self, module: AnsibleModule, stack: ExitStack, request: Optional[SliceRequest]) -> None:
+    def __init__(
+        self, module: AnsibleModule, stack: ExitStack, copy_site: Optional[CopySite], request: Optional[SliceRequest]
+    ) -> None:
+        self._copy_site = copy_site
         self._request = request
         self._module = module
         self._stack = stack
@@ -61,7 +67,7 @@ class _Copy:
 
         with self._noted():
             self.remote, self._send, self.network = run_copy(
-                self._module, self._stack, self._deadline, not self.is_needed, self._request
+                self._module, self._stack, self._deadline, not self.is_needed, self._copy_site, self._request
             )
             return self.remote
         return None
@@ -110,12 +116,14 @@ def answer(
     question: Callable[[Tools], dict[str, Any]],
     obstacle: Optional[InvalidValue] = None,
     request: Optional[SliceRequest] = None,
+    copy_site: Optional[CopySite] = None,
 ) -> dict[str, Any]:
     """Return the result of a question for a module with `ANSWER_SPEC`, and on what it rests.
 
     :param question: can return `answered_by` and `simulated_because` itself, if a copy could not answer each packet.
     :param obstacle: why only a simulation can answer. It is raised if the task requires real packets.
     :param request: what the question needs of the site; by default all.
+    :param copy_site: for a module with `COPY_SPEC`; by default, a copy shows the site as it is.
     """
     params = module.params
     _check_options(params, obstacle)
@@ -127,9 +135,9 @@ def answer(
         site_server = _traced_server(params)
         if request:
             serve_slice(module, stack, request)
-        copy = _Copy(module, stack, request) if params["answer_by"] != SIMULATION and not obstacle else None
+        copy = _Copy(module, stack, copy_site, request) if params["answer_by"] != SIMULATION and not obstacle else None
         if has_change(params) or has_no_site(params) or params["without"]:
-            tools = _tools_for_copy(module, stack, copy, request)
+            tools = _tools_for_copy(module, stack, copy, copy_site, request)
         else:
             tools = _tools_for_site(module, stack, copy)._replace(site_server=site_server)
         knows_learned = bool(params["placement"]) or not has_no_site(params)
@@ -159,14 +167,18 @@ def _tools_for_site(module: AnsibleModule, stack: ExitStack, copy: Optional[_Cop
 
 
 def _tools_for_copy(
-    module: AnsibleModule, stack: ExitStack, copy: Optional[_Copy], request: Optional[SliceRequest]
+    module: AnsibleModule,
+    stack: ExitStack,
+    copy: Optional[_Copy],
+    copy_site: Optional[CopySite],
+    request: Optional[SliceRequest],
 ) -> Tools:
     """Return the tools for a network that no site has as it is: a running copy, or else one that is only compiled."""
     if copy and copy.run():
         return _tools(module, stack, copy.remote)._replace(network=copy.network, observe=copy.observe, is_copy=True)
     from .copied_network import compile_copy
 
-    remote, network = compile_copy(module, stack, request)
+    remote, network = compile_copy(module, stack, copy_site, request)
     return _tools(module, stack, remote)._replace(network=network, observe=copy.observe if copy else None)
 
 

@@ -33,10 +33,11 @@ from .._verify.preview.confirm import Witness
 from .._verify.preview.findings import CompiledNetwork, ConnectionChanges, compiled
 from .._verify.preview.packets import Packets
 from .._verify.proof.bdd import TooLarge
-from .copied_network import copy_northbound, find_programs, read_learned_routes, read_northbound, schema, start_slice
+from .copied_network import copy_northbound, find_programs, read_learned_routes, schema, start_slice
 from .copy_change import CopyChange, ReadChassis, earlier_changes, without_site
 from .manage_network import chassis_of_site
 from .module import NORTHBOUND, southbound
+from .proposed_network import read_northbound
 
 
 def compare_copies(

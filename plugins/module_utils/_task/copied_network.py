@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Copy the Northbound of a site or of a file for a module that compiles it with its own daemons.
+"""Copy the Northbound of a site for a module that compiles it with its own daemons.
 
 Private to the northbound.ovn collection.
 """
@@ -9,11 +9,10 @@ Private to the northbound.ovn collection.
 from __future__ import annotations
 
 import os
-import shutil
 import time
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import ExitStack, closing, suppress
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -22,15 +21,8 @@ from .._base.errors import InvalidValue, OvsdbError, few
 from .._base.ovsdb.client import Client, Select
 from .._base.ovsdb.remotes import host_name_in
 from .._base.program.daemons import Daemons
-from .._base.untrusted_files import open_file
-from .._deploy.cluster.backup import read_backup, unpack
 from .._deploy.cluster.member import run_tool
 from .._diagnose.collect.served import serve
-from .._manage.network.allocation.chassis import read_chassis
-from .._manage.network.definition.parse import is_network
-from .._manage.topology.apply import apply_topology
-from .._manage.topology.document.nodes import Problems, names_owners, nodes
-from .._manage.topology.ownership.options import Ownership
 from .._ovn.slice.northbound import NorthboundSlice
 from .._ovn.slice.outline import NoSlice
 from .._ovn.southbound.read import native_rows
@@ -39,15 +31,12 @@ from .._verify.copy.chassis import CHASSIS_PROGRAMS
 from .._verify.copy.learned_routes import LearnedRoute, add_learned_routes, can_learn, learned_routes
 from .._verify.copy.liveness import assume_alive
 from .._verify.copy.placement import SiteBindings, check_chassis, keep_active_gateways
-from .._verify.copy.site import SITE_PROGRAMS, CompiledSite, CopyServer, check_loaded
+from .._verify.copy.site import SITE_PROGRAMS, CompiledSite, check_loaded
 from .._verify.reachability.in_copy import Tester
 from .._verify.reachability.outcomes import Observe
 from .._verify.trace.program import OtherRelease, ProgramMissing
-from .copy_change import CopyChange, ReadChassis, changes, without_site
-from .document_file import read
 from .module import (
     NORTHBOUND,
-    SOUTHBOUND,
     has_change,
     has_no_site,
     only_leader,
@@ -81,6 +70,9 @@ class Copied(NamedTuple):
     site: CompiledSite
     bindings: Optional[SiteBindings]
     network: Optional[str]
+
+
+CopySite = Callable[[AnsibleModule, Daemons, Mapping[str, str], Optional[SliceRequest]], Copied]
 
 
 def schema(paths: Mapping[str, str], program: str, name: str) -> str:
@@ -136,14 +128,16 @@ def serve_archive(module: AnsibleModule, stack: ExitStack) -> None:
     params.update(remotes=[remote], nb_remotes=[remote], private_key=None)
 
 
-def compile_copy(module: AnsibleModule, stack: ExitStack, request: Optional[SliceRequest]) -> tuple[str, Optional[str]]:
+def compile_copy(
+    module: AnsibleModule, stack: ExitStack, copy_site: Optional[CopySite], request: Optional[SliceRequest]
+) -> tuple[str, Optional[str]]:
     """Compile a copy of the network for ovn-trace. Return the remote of its databases, and `Copied.network`.
 
     :param module: has the options `ANSWER_SPEC`.
     """
     paths = find_programs(module, [*SITE_PROGRAMS, "ovsdb-client"])
     daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + module.params["timeout"]))
-    site, bindings, network = copy_site(module, daemons, paths, request)
+    site, bindings, network = (copy_site or copy_running_site)(module, daemons, paths, request)
     with closing(site.client(NORTHBOUND)) as northbound:
         assume_alive(northbound, bindings.closed if bindings else ())
     site.compile()
@@ -152,7 +146,12 @@ def compile_copy(module: AnsibleModule, stack: ExitStack, request: Optional[Slic
 
 
 def run_copy(
-    module: AnsibleModule, stack: ExitStack, deadline: float, is_limited: bool, request: Optional[SliceRequest]
+    module: AnsibleModule,
+    stack: ExitStack,
+    deadline: float,
+    is_limited: bool,
+    copy_site: Optional[CopySite],
+    request: Optional[SliceRequest],
 ) -> tuple[str, Observe, Optional[str]]:
     """Run a copy of the network.
 
@@ -176,7 +175,7 @@ def run_copy(
         )
     daemons = stack.enter_context(Daemons(module.run_command, deadline))
     with daemons.explained():
-        site, bindings, network = copy_site(module, daemons, paths, request)
+        site, bindings, network = (copy_site or copy_running_site)(module, daemons, paths, request)
         if checks_size and has_change(module.params):  # only now is its slice known
             _check_size(site.client(NORTHBOUND))
         with closing(site.client(NORTHBOUND)) as northbound:
@@ -216,43 +215,41 @@ def _check_release(module: AnsibleModule, northd: str, northbound: Client) -> No
         )
 
 
-def copy_site(
+def copy_running_site(
     module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str], request: Optional[SliceRequest]
 ) -> Copied:
-    """Copy the Northbound that the options name, apply their changes, and keep what the question needs."""
+    """Copy what a question needs of the site as it is."""
+    return needed_part(module, daemons, paths, request, whole_site(module, daemons, paths))
+
+
+def whole_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> Copied:
+    """Copy the Northbound of the site, and read where its ports are."""
     params = module.params
-    southbound = schema(paths, "ovn-northd", "ovn-sb")
-    source = f"{daemons.folder}/source"
-    target = f"{daemons.folder}/northbound.db"
-    later = changes(params) if has_change(params) else []
-    bindings = None
-    network = None
-    chassis: ReadChassis = without_site
-    os.mkdir(source)
-    if has_no_site(params):
-        if params["placement"]:
-            bindings, chassis = _read_placement(daemons, paths, params["placement"], source)
-        option = "src" if params["src"] else "document"
-        network = read_northbound(module, daemons, paths, southbound, option, f"{source}/northbound.db", chassis)
-    elif not params["nb_remotes"]:
+    if not params["nb_remotes"]:
         raise InvalidValue(
             "missing; the sandbox needs the Northbound: set nb_remotes, or src or document to test without a site",
             option="nb_remotes",
         )
-    else:
-        copy_northbound(module, paths, params["nb_remotes"], f"{source}/northbound.db")
-        with closing(southbound_queries(params)) as running:
-            bindings, chassis = _where(running)
-    shutil.copyfile(f"{source}/northbound.db", target)
-    site = CompiledSite(daemons, paths, daemons.folder, southbound, target)
+    file = f"{daemons.folder}/northbound.db"
+    copy_northbound(module, paths, params["nb_remotes"], file)
+    with closing(southbound_queries(params)) as southbound:
+        bindings = read_bindings(southbound)
+    site = CompiledSite(daemons, paths, daemons.folder, schema(paths, "ovn-northd", "ovn-sb"), file)
+    return Copied(site, bindings, None)
+
+
+def needed_part(
+    module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str], request: Optional[SliceRequest], whole: Copied
+) -> Copied:
+    """Add the learned routes to a copy, and keep what the question needs."""
+    params = module.params
+    site, bindings, network = whole
     with closing(site.client(NORTHBOUND)) as client:
-        for change in later:
-            change.apply(client, chassis)
-            network = change.network or network
         if bindings:
             add_learned_routes(client, bindings.learned)
         needs_all_chassis = params.get("without") and not bindings  # any row can be the only one that names one
         if request and is_cut_from_copy(params) and not needs_all_chassis:
+            southbound = schema(paths, "ovn-northd", "ovn-sb")
             with suppress(NoSlice):
                 site = start_slice(daemons, paths, southbound, cut_northbound(client, request, network), "slice")
     site.has_vxlan = bindings is not None and bindings.has_vxlan
@@ -272,13 +269,12 @@ def start_slice(
     return site
 
 
-def _where(southbound: Client) -> tuple[SiteBindings, ReadChassis]:
-    """Return where the ports of a site are, and its chassis."""
-    chassis = read_chassis(southbound)
+def read_bindings(southbound: Client) -> SiteBindings:
+    """Return where the ports of a site are."""
     bindings = SiteBindings(southbound)
     # their hosts answer in the sandbox, as those of all unbound ports do
     bindings.offline -= never_started_backends(southbound)
-    return bindings, lambda dummy: chassis
+    return bindings
 
 
 def read_learned_routes(module: AnsibleModule, northbound: Client, has_site: bool) -> list[LearnedRoute]:
@@ -300,20 +296,6 @@ def read_learned_routes(module: AnsibleModule, northbound: Client, has_site: boo
     return []
 
 
-def _read_placement(
-    daemons: Daemons, paths: Mapping[str, str], backup: str, folder: str
-) -> tuple[SiteBindings, ReadChassis]:
-    """Return where the ports are in the Southbound of a backup, and its chassis."""
-    read_backup(backup, SOUTHBOUND)
-    unpack(backup, f"{folder}/southbound.db")
-    os.mkdir(f"{folder}/placement")
-    server = CopyServer(
-        daemons, paths, f"{folder}/placement", schema(paths, "ovn-northd", "ovn-nb"), f"{folder}/southbound.db"
-    )
-    with closing(server.client(SOUTHBOUND)) as client:
-        return _where(client)
-
-
 def copy_northbound(module: AnsibleModule, paths: Mapping[str, str], remotes: list[str], target: str) -> None:
     """Write the Northbound of a site to a file."""
     params = {**module.params, "remotes": remotes}
@@ -333,60 +315,3 @@ def copy_northbound(module: AnsibleModule, paths: Mapping[str, str], remotes: li
     command += ["backup", ",".join(remotes), NORTHBOUND]
     # The data does not pass through Python, because it may be large.
     run_tool(module.run_command, ["sh", "-c", 'exec "$@" >"$0"', target, *command])
-
-
-def read_northbound(
-    module: AnsibleModule,
-    daemons: Daemons,
-    paths: Mapping[str, str],
-    southbound: str,
-    option: str,
-    target: str,
-    chassis: ReadChassis = without_site,
-) -> Optional[str]:
-    """Write the Northbound of the backup or document that an option has or names to a file in an empty directory.
-
-    Return the name of a short form.
-
-    :param southbound: the schema file of the Southbound. That of the Northbound is in the same directory.
-    """
-    given = module.params[option]
-    if isinstance(given, str) and _is_database(given, option):
-        read_backup(given, NORTHBOUND)
-        unpack(given, target)
-        return None
-    document = read(module, given, option) if isinstance(given, str) else given
-    problems = Problems()
-    short = CopyChange(option, document, {"owner": None, "managed_elsewhere": None}) if is_network(document) else None
-    topology: Any = {} if short else document
-    if isinstance(topology, dict):
-        topology = {"nb_global": {}, **topology}  # ovn-northd needs this row
-    rows = nodes(topology, problems)
-    problems.raise_if_any()
-    folder = os.path.dirname(target)
-    run_tool(
-        module.run_command, [paths["ovsdb-tool"], "create", target, f"{os.path.dirname(southbound)}/ovn-nb.ovsschema"]
-    )
-    # An export of the whole network has the marks of its owners, and only a task without an owner writes them.
-    owner = None if short or names_owners(document) else module.params.get("owner")
-    with closing(CompiledSite(daemons, paths, folder, southbound, target).client(NORTHBOUND)) as client:
-        apply_topology(client, rows, Ownership(owner))
-        if short:
-            short.apply(client, chassis)
-    return short.network if short else None
-
-
-def _is_database(path: str, option: str) -> bool:
-    """Return whether a file is a database or a compressed one, and not a document."""
-    try:
-        with open_file(path) as file:
-            start = file.read(6)
-    except OSError as e:
-        raise InvalidValue(f"cannot read {path}: {e.strerror}", option=option) from e
-    if start.startswith(b"PK\x03\x04"):
-        raise InvalidValue(
-            f"{path} is an archive",
-            option=option,
-            remedy="use the option archive of reachability, path_info or trace_info, or unpack its Northbound",
-        )
-    return start.startswith((b"OVSDB ", b"\x1f\x8b"))

@@ -24,6 +24,7 @@ from .._verify.reachability.reachability import check
 from .._verify.trace.program import checked_states
 from .answer import ANSWER_SPEC, answer
 from .copy_change import EARLIER_SPEC
+from .lazy_copy import copy_as_proposed
 from .sliced_site import SliceRequest
 
 LIST: dict[str, Any] = {"type": "list", "elements": "str"}
@@ -56,7 +57,7 @@ def verify_expectations(module: AnsibleModule) -> dict[str, Any]:
     """Return the result of the `reachability` module."""
     params = module.params
     request = SliceRequest(partial(_named_islands, params))
-    result = answer(module, partial(_check_expectations, params), _obstacle(params), request)
+    result = answer(module, partial(_check_expectations, params), _obstacle(params), request, copy_as_proposed)
     failures = [entry for entry in result["checks"] if not entry["passed"]]
     return {"changed": False, "total": len(result["checks"]), "failures": failures, **result}
 

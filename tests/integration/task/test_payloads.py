@@ -5,10 +5,14 @@
 
 from __future__ import annotations
 
+import base64
 import gc
+import io
 import json
+import re
 import subprocess
 import sys
+import zipfile
 from typing import Any
 
 import pytest
@@ -56,6 +60,14 @@ def test_source_of_an_unchanged_task(nb: Ovsdb, module: str, options: dict[str, 
     assert sorted(names) == sorted(set(names)), "each file is compiled once"
     assert [path.name for path in host.iterdir()] == ["payload.py"], "nothing is left on the host"
     assert sum(int(size) for _name, size in compiled) <= kilobytes * 1000, names
+
+
+@pytest.mark.slow
+def test_path_info_packs_no_code_that_changes_a_network() -> None:
+    encoded = max(re.findall(r"[A-Za-z0-9+/=]+", build("path_info").text), key=len)
+    names = zipfile.ZipFile(io.BytesIO(base64.b64decode(encoded))).namelist()
+    assert any("/_diagnose/" in name for name in names)
+    assert [name for name in names if "/_manage/" in name] == []
 
 
 def test_each_module_begins_with_quick_start() -> None:
