@@ -47,6 +47,7 @@ class Repository:
         self.answer = ""  # of the last playbook of the collection
         self.northd = northd(directory, nb, sb)
         sb.ctl("chassis-add", "gw1", "geneve", "127.0.0.1")
+        sb.ctl("set", "Chassis", "gw1", "other_config:ovn-bridge-mappings=public:br-ex")
         self.variables: dict[str, Any] = {
             "ovn_northbound": {"remotes": nb.remotes},
             "ovn_southbound": {"remotes": sb.remotes},
@@ -284,7 +285,7 @@ def test_changed_uplink_with_an_unreachable_gateway(repository: Repository, sb: 
     (repository.path / "documents/lab").mkdir()
     repository.add("lab", team("lab", uplink={**UPLINK, "vlan": 20}))
     repository.play("apply")
-    assert "lab: the next hop 192.0.2.254 in VLAN 20 of public could not be tested." in repository.answer
+    assert "Not tested in this run: the next hop 192.0.2.254 in VLAN 20 of public for lab." in repository.answer
 
 
 def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:

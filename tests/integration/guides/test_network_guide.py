@@ -147,9 +147,8 @@ def test_kinds_of_subnets(site: Networks) -> None:
         "private": {"port": 81, "address": "router", "to": {"workloads": ["cache-1"], "port": 8081}},
     }
     uplink = {**lab["uplink"], "addresses": [*lab["uplink"]["addresses"], "192.0.2.101"]}
-    made = site.apply(
-        {**lab, "uplink": uplink, "workloads": {**lab["workloads"], **more}, "load_balancers": balancers, "wait": "sb"}
-    )
+    changed = {"uplink": uplink, "workloads": {**lab["workloads"], **more}, "load_balancers": balancers}
+    made = site.apply({**lab, **changed, "wait": "sb", "accept_warnings": ["floating_ip_hides_routed_address"]})
     bastion, router = made["workloads"]["bastion"]["addresses"], {"addresses": made["uplink"]["addresses"][:1]}
     check(
         site,

@@ -66,6 +66,14 @@ def test_what_nobody_can_use(site: Networks, balancers: Any, app: Any, db: Any, 
     assert warnings(site, workloads=WORKLOADS, load_balancers=balancers, security_groups=groups) == expected
 
 
+@pytest.mark.parametrize("is_secured", [True, False])
+def test_sender_that_can_choose_its_address(site: Networks, is_secured: bool) -> None:
+    workloads = {**WORKLOADS, "app": {"groups": ["app"], "port_security": is_secured}}
+    groups = {"app": [{**EGRESS, "to": {"group": "db"}}], "db": [{**INGRESS, "except": {"group": "app"}}]}
+    found = warnings(site, workloads=workloads, security_groups=groups)
+    assert found == [("rule_unusable", "security_groups.app[0]")] * is_secured
+
+
 @pytest.mark.parametrize(("written", "permitted"), [("10.1.0.100/24", "10.1.0.100"), ("10.1.0.96/28", "10.1.0.96/28")])
 def test_prefix_length_in_port_security(site: Networks, written: str, permitted: str) -> None:
     assert not warnings(site, workloads={"web": {"port_security": [written]}})

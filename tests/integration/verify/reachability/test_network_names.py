@@ -101,7 +101,8 @@ def _site(directory: Path) -> Iterator[Site]:
 
 
 def _create(site: Site, network: Result) -> Result:
-    return run_module("network", {**network, "remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "wait": "sb"})
+    remotes = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}
+    return run_module("network", {**network, **remotes, "wait": "sb", "accept_warnings": ["some_backends_blocked"]})
 
 
 def _on(site: Site) -> Result:

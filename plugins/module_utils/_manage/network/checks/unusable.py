@@ -85,9 +85,24 @@ class Usability:
 
     @cached_property
     def _further_senders(self) -> AddressRanges:
-        """The addresses of peers, of routes, and in `port_security`. Nothing tells whether they are in use."""
-        permitted = [word for workload in self._network.workloads.values() for word in workload.permitted or ()]
-        return behind_router(self._network) | AddressRanges.of_texts(permitted)
+        """The addresses of peers, of routes, and those that `port_security` permits. Nothing tells which are in use."""
+        addresses = behind_router(self._network)
+        for cohort in self._cohorts:
+            addresses |= self._permitted(cohort)
+        return addresses
+
+    def _permitted(self, cohort: _Cohort) -> AddressRanges:
+        """Return the addresses that some workloads may use beside their own.
+
+        Without port security, these are the free addresses of the subnet.
+        """
+        permitted = AddressRanges.of_texts([word for workload in cohort.workloads for word in workload.permitted or ()])
+        if all(workload.permitted is not None for workload in cohort.workloads):
+            return permitted
+        free = AddressRanges.of_cidrs(cohort.subnet.cidrs.values())
+        for neighbors in self._cohorts:
+            free -= neighbors.addresses
+        return permitted | free
 
     def _rules_of(self, groups: Groups, is_ingress: bool) -> list[_ResolvedRule]:
         return [rule for group in groups for rule in self._rules[group] if rule.traffic.incoming is is_ingress]
@@ -289,10 +304,9 @@ class Usability:
         """Return all addresses under which the other end can see some workloads."""
         further = [*self._allocation.addresses.get(UPLINK, ())]
         for workload in cohort.workloads:
-            further += workload.permitted or ()
             further += [route.text for route in workload.routes]
             further += self._allocation.addresses.get(("floating_ips", workload.name), ())
-        return cohort.addresses | AddressRanges.of_texts(further)
+        return cohort.addresses | self._permitted(cohort) | AddressRanges.of_texts(further)
 
     def _denied(self, groups: Groups, is_ingress: bool, traffic: Traffic) -> AddressRanges:
         """Return the addresses for which one deny rule stops all of some packets."""
