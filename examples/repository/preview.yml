@@ -25,15 +25,27 @@
         ansible_connection: local
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-    - name: Compare the document of each owner with the Northbound
+    - name: Find the owners that change
+      northbound.ovn.repository_step:
+        step: compare
+        owners: "{{ owners }}"
+        documents: "{{ dict(owners | zip(documents | map(attribute='document') | map('to_json'))) }}"
+        sb_remotes: "{{ ovn_southbound.remotes | default(omit) }}"
+        managed_elsewhere: "{{ ovn_managed_elsewhere | default(omit) }}"
+      register: compared
+
+    - name: Compare the document of each of them with the Northbound
       northbound.ovn.topology_preview:
         owner: "{{ item.owner }}"
         document: "{{ item.document }}"
-        with_earlier: "{{ documents[:index] }}" # a link between two peers opens with the second one
+        with_earlier: "{{ changing[:index] }}" # a link between two peers opens with the second one
         sb_remotes: "{{ ovn_southbound.remotes | default(omit) }}"
         exact: true
         managed_elsewhere: "{{ ovn_managed_elsewhere | default(omit) }}"
-      loop: "{{ documents }}"
+      vars:
+        unchanged: "{{ compared.outcome.plans | rejectattr('changed') | map(attribute='owner') | list }}"
+        changing: "{{ documents | rejectattr('owner', 'in', unchanged) | list }}"
+      loop: "{{ changing }}"
       loop_control: {index_var: index, label: "{{ item.owner }}"}
       register: previews
 

@@ -65,6 +65,11 @@ options:
     type: list
     elements: str
     default: []
+  unaffected:
+    description: For O(step=write), the positions of the expectations that the review has only simulated.
+    type: list
+    elements: int
+    default: []
   sources:
     description: For O(step=write), the Git commit of each owner's document.
     type: dict
@@ -89,7 +94,8 @@ EXAMPLES = r"""
 
 RETURN = r"""
 outcome:
-  description: The facts from which M(northbound.ovn.repository) builds its answer.
+  description: The facts from which M(northbound.ovn.repository) builds its answer. With O(step=compare), C(plans)
+    has an entry with C(owner) and C(changed) for each valid document.
   returned: success
   type: dict
 diagnostics:
@@ -152,6 +158,7 @@ def main() -> None:
             "digests": NAMES,
             "test": {"type": "dict"},
             "ports": NAMES,
+            "unaffected": {**NAMES, "elements": "int"},
             "sources": {"type": "dict", "default": {}},
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
         }

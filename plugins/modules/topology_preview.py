@@ -329,7 +329,8 @@ def main() -> None:
         entries = [parse_entry(entry) for entry in params["expected"]]
         document = read(module, params["src"]) if params["src"] else params["document"]
         change = CopyChange("src" if params["src"] else "document", document, params, checked_matches(params))
-        changes, networks = compare_copies(module, change, deadline)
+        ranges = [addresses for entry in entries for addresses in entry.ranges]
+        changes, networks = compare_copies(module, change, deadline, ranges)
         if changes.simulated_because:
             message = f"ovn-trace has confirmed connections instead of real packets: {changes.simulated_because}"
             warn(module, [Diagnostic("simulated", "", message)])

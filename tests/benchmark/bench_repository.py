@@ -1,121 +1,102 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the CPU time of the apply and drift playbooks for one team and for many.
+"""Compare the CPU time of the everyday playbooks on a small site and on one with ten times its size.
 
-Run it with `make bench`, or `tools/env python tests/benchmark/bench_repository.py [--teams 20 100]`. Each team has 20
-workloads and two simulated expectations. The time includes ansible-playbook, its modules and their programs.
+Run it with `make bench`, or `tools/env python tests/benchmark/bench_repository.py [--teams 10] [--workloads 300]`.
+The time includes ansible-playbook, its modules, their programs, both database servers and ovn-northd. The program
+fails if a ratio exceeds its limit.
 """
 
 from __future__ import annotations
 
 import argparse
-import json
-import resource
 import sys
 import tempfile
-from contextlib import ExitStack
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
-from ansible_collections.northbound.ovn.tests.support.hostile import NEWEST_CORE, play
-from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, add_site
-from ansible_collections.northbound.ovn.tests.support.ovn import northd
-from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.programs import schemas
+from ansible_collections.northbound.ovn.tests.benchmark.payload import Figure
+from ansible_collections.northbound.ovn.tests.benchmark.teams import RELEASE, TeamRepository, definition
+from ansible_collections.northbound.ovn.tests.support.network_databases import add_site
+from ansible_collections.northbound.ovn.tests.support.ovn import Site
+
+MOST_PREVIEW_BYTES = 1e9
 
 
-class Seconds(NamedTuple):
-    """CPU time for one repository."""
+class Comparison(NamedTuple):
+    """The CPU seconds of one step on both sites, and the limit of their ratio."""
 
-    drift: float
-    one_rule: float
-
-
-def write_team(directory: Path, name: str, ports: list[int]) -> None:
-    """Write the definition of a network whose web servers accept some ports."""
-    definition = {
-        "name": name,
-        "port_prefix": f"{name}-",
-        "uplink": {**UPLINK, "addresses": "192.0.2.2-192.0.2.250"},
-        "subnets": {"web": {"cidr": "10.1.0.0/24", "groups": ["web"]}, "db": {"cidr": "10.2.0.0/24", "groups": ["db"]}},
-        "workloads": {
-            "front": {"subnet": "web", "floating_ip": "auto"},
-            "web-[1:17]": {"subnet": "web"},
-            "db-[1:2]": {"subnet": "db"},
-        },
-        "security_groups": {
-            "web": [{"direction": "ingress", "protocol": "tcp", "ports": ports}, {"direction": "egress"}],
-            "db": [{"direction": "ingress", "protocol": "tcp", "ports": [5432], "from": {"group": "web"}}],
-        },
-    }
-    (directory / "documents" / name).mkdir(parents=True, exist_ok=True)
-    (directory / "documents" / name / "network.yml").write_text(json.dumps(definition))
+    step: str
+    small: float
+    large: float
+    limit: float
 
 
-def expectations(name: str) -> list[dict[str, Any]]:
-    """Return one allowed and one denied connection."""
-    ends = {"from": {"workloads": [f"{name}/front"]}, "to": {"workloads": [f"{name}/db-1"]}, "protocol": "tcp"}
-    return [{**ends, "destination_ports": [port], "expect": word} for port, word in ((5432, "allow"), (22, "deny"))]
+class DailyCost(NamedTuple):
+    """The cost of `drift` without a difference, and of `apply --check` with one more workload."""
+
+    drift: Figure
+    check: Figure
 
 
-def cpu_time(directory: Path, playbook: str, variables: dict[str, Any]) -> float:
-    """Run a playbook."""
-    (directory / "hosts.json").write_text(json.dumps({"ovn_central": {"hosts": {"central": variables}}}))
-    before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-    done = play(NEWEST_CORE, directory, "-i", "hosts.json", f"northbound.ovn.{playbook}")
-    if done.returncode:
-        sys.exit(done.stdout + done.stderr)
-    return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
+@contextmanager
+def new_repository() -> Iterator[TeamRepository]:
+    """Return an empty repository for a new site."""
+    with tempfile.TemporaryDirectory(dir="/tmp") as directory:
+        site = Site(Path(directory), RELEASE)
+        try:
+            add_site(site.sb)
+            yield TeamRepository(site)
+        finally:
+            site.stop()
 
 
-def measure(teams: int) -> Seconds:
-    """Create the teams on a new site, look for drift, and change one rule."""
-    with ExitStack() as stack:
-        directory = Path(stack.enter_context(tempfile.TemporaryDirectory(dir="/tmp")))
-        servers = {}
-        for name in ("nb", "sb"):
-            (directory / name).mkdir()
-            servers[name] = Ovsdb(directory / name, schemas(f"ovn-{name}")[0])
-            stack.callback(servers[name].stop)
-        add_site(servers["sb"])
-        stack.callback(northd(directory, servers["nb"], servers["sb"]).stop)
+def daily_cost(teams: int) -> DailyCost:
+    """Create some teams, and measure the playbooks."""
+    with new_repository() as repository:
+        repository.create(teams)
+        drift, _output = repository.play("northbound.ovn.drift")
+        repository.write(definition(0, extra=1))
+        check, _output = repository.play("northbound.ovn.apply", "--check", "--diff")
+        return DailyCost(drift, check)
 
-        variables = {
-            "ansible_connection": "local",
-            "ansible_become": False,
-            "ansible_python_interpreter": sys.executable,
-            "ovn_northbound": {"remotes": servers["nb"].remotes},
-            "ovn_southbound": {"remotes": servers["sb"].remotes},
-            "ovn_documents_backup_dir": str(directory / "backups"),
-            "ovn_apply_answer_by": "simulation",
-            "ovn_apply_wait": "sb",
-        }
-        tests = []
-        for number in range(teams):
-            write_team(directory, f"team{number}", [80])
-            tests += expectations(f"team{number}")
-        cpu_time(directory, "apply", variables)
 
-        variables["ovn_expectations"] = tests
-        drift = cpu_time(directory, "drift", variables)
-        write_team(directory, "team0", [80, 443])
-        return Seconds(drift, cpu_time(directory, "apply", variables))
+def preview_cost(workloads: int) -> Figure:
+    """Create one network, and preview one more port in a rule."""
+    with new_repository() as repository:
+        repository.create(1, workloads // 3)
+        repository.write(definition(0, workloads // 3, ports=(22, 80, 443)))
+        figure, output = repository.play("preview.yml")
+        if "tcp 22" not in output:
+            sys.exit(output)
+        return figure
 
 
 def main() -> None:
     """Print the ratios."""
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--teams", type=int, nargs="*", default=[20, 100])
-    counts = parser.parse_args().teams
+    parser.add_argument("--teams", type=int, default=10, help="on the small site")
+    parser.add_argument("--workloads", type=int, default=300, help="in the small network")
+    given = parser.parse_args()
 
-    one = measure(1)
-    print(f"1 team: drift {one.drift:.1f} s, one rule {one.one_rule:.1f} s", flush=True)
-    for teams in counts:
-        many = measure(teams)
-        print(f"{teams} teams: drift {many.drift / one.drift:.2f}, one rule {many.one_rule / one.one_rule:.2f} times")
+    few, many = daily_cost(given.teams), daily_cost(given.teams * 10)
+    small, large = preview_cost(given.workloads), preview_cost(given.workloads * 10)
+    comparisons = [
+        Comparison("drift", few.drift.work, many.drift.work, 2.5),
+        Comparison("the servers' share of drift", few.drift.server, many.drift.server, 12),
+        Comparison("apply --check of one workload", few.check.work, many.check.work, 2),
+        Comparison("preview of one rule", small.work, large.work, 3),
+    ]
+    for step, on_small, on_large, limit in comparisons:
+        print(f"{step:32}{on_small:7.2f} s{on_large:7.2f} s{on_large / on_small:6.1f} times, limit {limit}")
+    print(f"The largest process of the large preview has {large.peak / 1e6:.0f} MB.")
+    if large.peak > MOST_PREVIEW_BYTES or any(row.large > row.small * row.limit for row in comparisons):
+        sys.exit("A limit is exceeded.")
 
 
 if __name__ == "__main__":

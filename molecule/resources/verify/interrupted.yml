@@ -95,7 +95,7 @@
   loop:
     - the running ovn-controller has --certificate=/run/cert.pem
     - /etc/systemd/system/ovn-controller.service.d/northbound.conf differs
-    - ovn-cms-options is missing
+    - ovn-cms-options changes to enable-chassis-as-gw
     - the tunnel address {{ hostvars.h1.lab_phy_address }} is not on the underlay bridge
     - br-phy is down
     - ovn-host is not enabled

@@ -10,13 +10,14 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import ExitStack, closing
 from functools import partial
 from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
+from .._base.address_ranges import AddressRanges
 from .._base.errors import ConnectFailed, InvalidValue, OvsdbError
 from .._base.ovsdb.client import Client
 from .._base.program.daemons import Daemons
@@ -31,6 +32,8 @@ from .._verify.copy.liveness import assume_alive
 from .._verify.copy.site import SITE_PROGRAMS, CompiledSite
 from .._verify.preview.confirm import Witness
 from .._verify.preview.findings import CompiledNetwork, ConnectionChanges, compiled
+from .._verify.preview.kinds import omit_alike_workloads
+from .._verify.preview.labels import Labels
 from .._verify.preview.packets import Packets
 from .._verify.proof.bdd import TooLarge
 from .copied_network import copy_northbound, find_programs, read_learned_routes, schema, start_slice
@@ -41,9 +44,12 @@ from .proposed_network import read_northbound
 
 
 def compare_copies(
-    module: AnsibleModule, change: CopyChange, deadline: float
+    module: AnsibleModule, change: CopyChange, deadline: float, ranges: Collection[AddressRanges]
 ) -> tuple[ConnectionChanges, list[CompiledNetwork]]:
-    """Return the connections that a change opens and closes, and the networks before and after it."""
+    """Return the connections that a change opens and closes, and the networks before and after it.
+
+    :param ranges: the addresses by which the caller will split the connections.
+    """
     params = module.params
     base = _base_option(params)
     earlier = earlier_changes(params)
@@ -60,18 +66,22 @@ def compare_copies(
         with closing(sites[1].client(NORTHBOUND)) as client:
             learned = read_learned_routes(module, client, not base)
         has_vxlan = not base and _site_uses_vxlan(params)
+        clients = [stack.enter_context(closing(site.client(NORTHBOUND))) for site in sites]
+        for client in clients:
+            add_learned_routes(client, learned)
+            assume_alive(client, ())
+            if packets:
+                use_one_chassis(client)
+        all_labels = [Labels(client) for client in clients]
+        kinds = omit_alike_workloads(clients, ranges)
+
         networks = []
-        for site in sites:
+        for site, labels in zip(sites, all_labels):
             site.has_vxlan = has_vxlan
-            with closing(site.client(NORTHBOUND)) as client:
-                add_learned_routes(client, learned)
-                assume_alive(client, ())
-                if packets:
-                    use_one_chassis(client)
             site.compile()
             use_unchecked_backends(site.client)
             witness = Witness(stack, site, module.run_command, params["executable"], lambda: daemons.left)
-            networks.append(compiled(site, witness))
+            networks.append(compiled(site, witness, labels, kinds))
         before, after = networks
         try:
             return ConnectionChanges(before, after, params["limit"], deadline, packets), networks

@@ -55,7 +55,7 @@ _PACKAGES = {
 _BY_DEPLOY = ", or deploy with ovn_northd_test_programs: true"
 _ROUTERS = Select("Logical_Router", (), ("name", "options"))
 _PORTS = Select("Logical_Switch_Port", (), ("_uuid",))
-_MANY = 2000  # ports; the copy of a larger slice needs minutes and gigabytes
+MOST_PORTS = 2000  # the copy of a larger slice needs minutes and gigabytes
 _RELEASE = Select("NB_Global", (), ("options",))
 _DATA = {"ovn-northd": ("ovn", "OVN_PKGDATADIR"), "ovs-vswitchd": ("openvswitch", "OVS_PKGDATADIR")}
 
@@ -195,7 +195,7 @@ def _check_size(northbound: Optional[Client]) -> None:
         return
     with closing(northbound):
         (ports,) = northbound.select(_PORTS)
-    if len(ports) > _MANY:
+    if len(ports) > MOST_PORTS:
         raise InvalidValue(
             f"a copy of a network with {len(ports)} ports needs much time and memory",
             remedy="set answer_by to packets, and raise timeout",

@@ -8,6 +8,7 @@ Private to the northbound.ovn collection.
 
 from __future__ import annotations
 
+from collections.abc import Collection, Mapping
 from functools import partial
 from typing import Any, Optional
 
@@ -27,6 +28,7 @@ from .copy_change import EARLIER_SPEC
 from .lazy_copy import copy_as_proposed
 from .sliced_site import SliceRequest
 
+Numbered = Mapping[int, dict[str, Any]]  # expectations by their position in the option
 LIST: dict[str, Any] = {"type": "list", "elements": "str"}
 END: dict[str, Any] = {**dict.fromkeys(SENDERS, LIST), INTERNET: {"type": "bool"}}
 EXPECTATION: dict[str, Any] = {
@@ -53,11 +55,16 @@ MATRIX: dict[str, Any] = {
 EXPECTATIONS_SPEC = {**ANSWER_SPEC, **MATRIX, **EARLIER_SPEC}
 
 
-def verify_expectations(module: AnsibleModule) -> dict[str, Any]:
-    """Return the result of the `reachability` module."""
+def verify_expectations(module: AnsibleModule, without: Collection[int] = ()) -> dict[str, Any]:
+    """Return the result of the `reachability` module.
+
+    :param without: the numbers of the expectations to skip.
+    """
     params = module.params
-    request = SliceRequest(partial(_named_islands, params))
-    result = answer(module, partial(_check_expectations, params), _obstacle(params), request, copy_as_proposed)
+    chosen = {number: entry for number, entry in enumerate(params["expectations"]) if number not in without}
+    request = SliceRequest(partial(_named_islands, params, chosen))
+    question = partial(_check_expectations, params, chosen)
+    result = answer(module, question, _obstacle(params), request, copy_as_proposed)
     failures = [entry for entry in result["checks"] if not entry["passed"]]
     return {"changed": False, "total": len(result["checks"]), "failures": failures, **result}
 
@@ -84,18 +91,20 @@ def _obstacle(params: dict[str, Any]) -> Optional[InvalidValue]:
     return None
 
 
-def _named_islands(params: dict[str, Any], finder: IslandFinder, given_network: Optional[str]) -> set[Island]:
+def _named_islands(
+    params: dict[str, Any], expectations: Numbered, finder: IslandFinder, given_network: Optional[str]
+) -> set[Island]:
     """Return the parts of the site that the expectations name."""
     preferred = given_network if params["network"] is None else params["network"]
-    return NamedIslands(finder, preferred).of(params["expectations"])
+    return NamedIslands(finder, preferred).of(expectations)
 
 
-def _check_expectations(params: dict[str, Any], tools: Tools) -> dict[str, Any]:
+def _check_expectations(params: dict[str, Any], expectations: Numbered, tools: Tools) -> dict[str, Any]:
     """Return the result of each packet, and why real packets have not answered for all of them."""
     (state,) = checked_states([params["ct_state"]])
     if params["network"] is not None:
         tools = tools._replace(network=params["network"])
-    checks, left_out, complaints = check(tools, params["expectations"], state, params["ecmp_member"])
+    checks, left_out, complaints = check(tools, expectations, state, params["ecmp_member"])
     simulated = [entry for entry in checks if entry["simulated_because"]]
     because = None
     if simulated:

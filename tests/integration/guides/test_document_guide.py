@@ -172,7 +172,9 @@ def test_preview_and_test_in_a_copy(repository: Repository, nb: Ovsdb) -> None:
     repository.fill()
     assert "No connection opens or closes." in repository.play("preview.yml")
     repository.edit("documents/shop/rules.yml.j2", "443", "22")
-    assert "opens shop-web, public-world -> shop-web, tcp 22: ACL" in repository.play("preview.yml")
+    previewed = repository.play("preview.yml")
+    assert "opens shop-web, public-world -> shop-web, tcp 22: ACL" in previewed
+    assert re.findall(r"item=(\w+)", previewed) == ["shop"]
     number = nb.row("NB_Global")["nb_cfg"]
     repository.add_central_hosts()
     assert "decided_by" not in repository.play("apply", fails="The test in the sandbox failed")

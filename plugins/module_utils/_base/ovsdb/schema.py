@@ -256,7 +256,7 @@ class Schema:
         """
         column = self._columns.get((table, name))
         if column is None:
-            if name == "_uuid":
+            if name in ("_uuid", "_version"):
                 type_ = ovs.db.types.Type(ovs.db.types.BaseType(ovs.db.types.UuidType))
                 column = SchemaColumn(table, name, type_)
             elif name in self._table(table).columns:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
-from uuid import NAMESPACE_OID, uuid4, uuid5
+from uuid import NAMESPACE_OID, UUID, uuid4, uuid5
 
 from ..errors import GuardFailed
 from .cache import RowCache
@@ -18,18 +18,20 @@ from .remotes import Server
 from .removals import Removals
 from .reused_rows import reuse_row
 from .schema import Schema, SchemaColumn
+from .shared_rows import SharedRows, with_columns
 from .wire import matches, wire_of, with_uuids
 
 RowsByTable = Mapping[str, set[str]]  # uuids
 
 _WRITES = ("insert", "update", "mutate", "delete")
+_NO_VERSION = ["uuid", str(UUID(int=0))]
 
 
 class StagedClient(Client):
     """A client that writes nothing. `operations` is the transaction that would write everything it was given.
 
     The server evaluates the guards in that transaction after the operations before them, so they see the same rows as
-    `select` did. Each select is sent to the server only once, so that many plans can share its rows.
+    `select` did. All plans share the rows that were read.
 
     :param reusing: tables with unique names, in which a new row takes over the deleted row with its name.
     """
@@ -45,7 +47,7 @@ class StagedClient(Client):
         self._rows: dict[str, dict[str, Values]] = defaultdict(dict)  # inserted and changed, by table and uuid
         self._inserted: set[str] = set()
         self._reusable: dict[str, dict[str, str]] = {table: {} for table in reusing}  # uuids of deleted rows, by name
-        self._results: dict[str, list[dict[str, Any]]] = {}  # of the server, by the text of the select
+        self._stored = SharedRows(client)
 
     @property
     def remote(self) -> str | None:
@@ -74,22 +76,22 @@ class StagedClient(Client):
         """Return the rows of each select after the staged operations."""
         self._client.deadline = self.deadline
         asked = [_with_uuid_column(select) if self._differs(select.table) else select for select in selects]
-        results = self._stored(asked)
+        results = self._stored.select(asked)
         for index, select in enumerate(selects):
             if self._differs(select.table) and select.can_match(self.schema):
                 results[index] = self._overlay(select, results[index])
         return results
 
-    def _stored(self, selects: list[Select]) -> list[list[dict[str, Any]]]:
-        keys = [*map(repr, selects)]
-        unknown = {key: select for key, select in zip(keys, selects) if key not in self._results}
-        if unknown:
-            self._results.update(zip(unknown, self._client.select(*unknown.values())))
-        return [[*map(dict, self._results[key])] for key in keys]  # callers change the rows
+    def unchanged(self) -> StagedClient:
+        """Return a client without the staged operations, which shares the rows that this one has read."""
+        client = StagedClient(self._client)
+        client.deadline = self.deadline
+        client._stored = self._stored
+        return client
 
     def forget_results(self) -> None:
         """Read all rows from the server again."""
-        self._results.clear()
+        self._stored = SharedRows(self._client)
 
     def _differs(self, table: str) -> bool:
         return bool(self._rows[table] or self.deleted[table] or self.hidden.get(table))
@@ -99,14 +101,11 @@ class StagedClient(Client):
         replaced = (self._rows[table], self.deleted[table], self.hidden.get(table, ()))
         rows = [row for row in stored if not any(row["_uuid"][1] in uuids for uuids in replaced)]
 
-        columns = [self.schema.column(table, name) for name in _with_uuid_column(select).columns]
+        columns = [self.schema.column(table, name) for name in select.columns if name != "_version"]
         for values in self._matching(select):
-            rows.append({column.name: wire_of(column, values[column.name]) for column in columns})
-
-        if "_uuid" in select.columns:
-            return rows
-        rows = [{name: row[name] for name in select.columns} for row in rows]
-        return list({repr(row): row for row in rows}.values())  # like the server
+            row = {column.name: wire_of(column, values[column.name]) for column in columns}
+            rows.append({**row, "_version": _NO_VERSION})
+        return with_columns(rows, select.columns)
 
     def _matching(self, select: Select) -> list[Values]:
         staged = self._rows[select.table]

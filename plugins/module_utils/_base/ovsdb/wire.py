@@ -22,13 +22,14 @@ def matches(value: Any, function: str, argument: Any) -> bool:
     if function == "!=":
         return bool(value != argument)
     if function == "includes":
-        return all(element in _elements(value) for element in _elements(argument))
+        return all(element in elements_of(value) for element in elements_of(argument))
     if function == "excludes":
-        return not any(element in _elements(value) for element in _elements(argument))
+        return not any(element in elements_of(value) for element in elements_of(argument))
     return value is not None and bool(_ORDERINGS[function](value, argument))
 
 
-def _elements(value: Any) -> Any:
+def elements_of(value: Any) -> Any:
+    """Return the pairs of a native map, the members of a set, or the value itself."""
     if isinstance(value, dict):
         return value.items()
     if isinstance(value, list):
@@ -41,7 +42,7 @@ def wire_of(column: SchemaColumn, value: Any) -> Any:
     if column.is_map:
         pairs = sorted(value.items())
         return ["map", [[_atom(column.atomic_type, key), _atom(column.value_type, item)] for key, item in pairs]]
-    atoms = [_atom(column.atomic_type, element) for element in _elements(value)]
+    atoms = [_atom(column.atomic_type, element) for element in elements_of(value)]
     return atoms[0] if len(atoms) == 1 else ["set", atoms]
 
 

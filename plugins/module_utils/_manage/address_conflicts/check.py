@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple, Optional
 
 from ..._base.diagnostic import Diagnostic
@@ -65,6 +65,21 @@ def contradictions(
         before = _model_of(AddressRows(client), known)
         not_caused.intersection_update(_judge(before, scope))
     return _as_warnings(set(conflicts) - not_caused)
+
+
+def contradictions_of_each(client: Client, documents: Sequence[Uuids]) -> list[list[Diagnostic]]:
+    """Warn about the contradictions that the rows of each document have. All are judged together."""
+    site = AddressModel(AddressRows(client))
+    scope = ConflictScope()
+    for listed in documents:
+        scope.extend(scope_of(site, listed, follow=True))
+    conflicts = set(_judge(site, scope))
+
+    warnings = []
+    for listed in documents:
+        own_rows = _rows_of_task(site.rows, listed)
+        warnings.append(_as_warnings(one for one in conflicts if not own_rows.isdisjoint(one.rows)).warnings)
+    return warnings
 
 
 def _model_of(rows: AddressRows, known: Optional[Mapping[str, Table]]) -> AddressModel:

@@ -49,6 +49,11 @@ class ConflictScope:
     balancing: set[str] = field(default_factory=set)
     emptied: set[str] = field(default_factory=set)
 
+    def extend(self, other: ConflictScope) -> None:
+        """Add the rows of another scope."""
+        for name, uuids in vars(other).items():
+            getattr(self, name).update(uuids)
+
 
 def whole_site(rows: AddressRows) -> ConflictScope:
     """Return the scope of all rows."""

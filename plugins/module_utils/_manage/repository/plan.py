@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import replace
 from itertools import product
 
 from ..._base.diagnostic import Diagnostic
@@ -14,6 +15,7 @@ from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, OvsdbEr
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.staged import RowsByTable, StagedClient
 from ..._ovn.network.rows import PORTS, marked_by
+from ..topology.checks.addresses import warnings_of_unchanged
 from ..topology.history.record import Record
 from ..topology.ownership.journal import Journal
 from .documents import OwnerChange, OwnerDocument
@@ -88,9 +90,20 @@ class RepositoryPlan:
     def _apply(self, document: OwnerDocument) -> OwnerChange:
         """An error only counts for fresh rows, since another client can have changed some between two reads."""
         with suppress(*DOCUMENT_ERRORS):
-            return document.apply(self.staged, self._new_record(document))
+            return document.apply(self.staged, self._record(document))
         self.staged.forget_results()
-        return document.apply(self.staged, self._new_record(document))
+        return document.apply(self.staged, self._record(document))
+
+    def _record(self, document: OwnerDocument) -> Record:
+        return replace(self._new_record(document), checks_unchanged=False)
+
+    def check_unchanged(self) -> None:
+        """Add the address conflicts that the owners without a change have in the final state."""
+        unchanged = [change for change in self.changes.values() if not change.outcome.changes]
+        self.restart_timeout(self.staged)
+        documents = [change.outcome.plans[-1].document for change in unchanged]
+        for change, warnings in zip(unchanged, warnings_of_unchanged(self.staged, documents)):
+            change.warnings += warnings
 
     def _exchange(self, documents: Sequence[OwnerDocument]) -> None:
         """Plan owners that wait for each other's names or addresses: each ignores the rows that the others remove."""
@@ -154,10 +167,10 @@ def plan_in_any_order(new_plan: Callable[[], RepositoryPlan], documents: Sequenc
     plan = new_plan()
     plan.add(documents)
     plan.verify(documents)
-    if not plan.errors or not plan.changing:
-        return plan
-
-    reordered = new_plan()
-    reordered.add(sorted(documents, key=lambda document: document.owner not in plan.errors))
-    reordered.verify(documents)
-    return plan if reordered.errors else reordered
+    if plan.errors and plan.changing:
+        reordered = new_plan()
+        reordered.add(sorted(documents, key=lambda document: document.owner not in plan.errors))
+        reordered.verify(documents)
+        plan = plan if reordered.errors else reordered
+    plan.check_unchanged()
+    return plan

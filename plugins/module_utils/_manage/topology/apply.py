@@ -150,8 +150,9 @@ class _Writer:
 
     def _plan_whole(self, owned: Optional[int]) -> TreePlan:
         plan = _plan_reliably(self.client, self.source, self.expected, owned)
-        warnings, plan.current.reported_next_hops = address_warnings(self.client, plan.document, plan.operations)
-        plan.current.warnings += warnings
+        if plan.changes or self.record.checks_unchanged:
+            warnings, plan.current.reported_next_hops = address_warnings(self.client, plan.document, plan.operations)
+            plan.current.warnings += warnings
         if self.refuse:
             from ..._ovn.match.acl_safety import check_acls
 

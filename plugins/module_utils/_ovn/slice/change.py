@@ -61,6 +61,32 @@ def slices_of_change(old: Client, new: Client, changed: Uuids) -> list[Northboun
             part.extend(part.outline.islands_with(uuids))
 
 
+def concerned_islands(before: SiteOutline, after: SiteOutline, changed: Uuids) -> set[Island]:
+    """Return the islands of the later state that change, or that depend on one that does.
+
+    :raises NoSlice: the change can concern the whole site.
+    """
+    if _shared_settings(before) != _shared_settings(after):
+        raise NoSlice
+    datapaths = set()
+    for outline in (before, after):
+        for island in _with_dependents(outline, changed):
+            datapaths.update(row.uuid for row in island.datapaths)
+    return after.islands_with(datapaths.intersection(after.island_of))
+
+
+def _with_dependents(outline: SiteOutline, changed: Uuids) -> set[Island]:
+    users = _RowUsers(outline)
+    islands: set[Island] = set()
+    new = users.of(changed)
+    while new:
+        islands |= new
+        addresses = set[int]().union(*(island.outside_addresses for island in new))
+        dependents = {other for other in outline.islands for island in new if other.depends_on(island)}
+        new = (dependents | users.of_addresses(addresses)) - islands
+    return islands
+
+
 def _slice_around(outline: SiteOutline, changed: Uuids) -> NorthboundSlice:
     """Return the slice with the islands that change, and with those that treat one of them unlike other hosts."""
     users = _RowUsers(outline)

@@ -139,6 +139,15 @@ class Island:
                 return True
         return False
 
+    def depends_on(self, other: Island) -> bool:
+        """Return whether another island can take or carry the packets of this one, in a physical network."""
+        if not self.is_like_a_host and not other.is_like_a_host:
+            return True
+        used = {*self.outside_addresses, *self.next_hops, *numbers_of(self._targets())}
+        if not used.isdisjoint(other.outside_addresses) or not self.outside_macs.isdisjoint(other.outside_macs):
+            return True
+        return other.can_carry_packets_of(self)
+
     @cached_property
     def subnets_without_snat(self) -> list[SubnetRange]:
         """The subnets whose packets can leave with their own source."""

@@ -16,8 +16,8 @@ from ..network.rule_marks import marked_rule
 from ..network.rule_records import EndKind
 from .island import numbers_of
 
-_IPV4 = re.compile(r"\d+\.\d+\.\d+\.\d+")
-_WITH_COLONS = re.compile(r"(?<![\w:])[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*")
+_IPV4 = re.compile(r"\d+\.\d+\.\d+\.\d+(?:/[\d.]+)?")
+_WITH_COLONS = re.compile(r"(?<![\w:])[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*(?:/[0-9A-Fa-f:]+)?")
 _SET = re.compile(r"\$([\w.]+)")
 _GROUP = re.compile(r"@([\w.]+)")
 _OF_GROUP = re.compile(r"_ip[46]$")
@@ -34,9 +34,9 @@ class Mentions:
 
     def addresses(self) -> tuple[set[int], set[str]]:
         """Return the IP addresses and the MAC addresses in any column."""
-        text = json.dumps([_as_written(row) for row in self._rows])
-        with_colons = set(_WITH_COLONS.findall(text))
-        return numbers_of({*_IPV4.findall(text), *with_colons}), set(macs_of(with_colons))
+        written = address_words(json.dumps([_as_written(row) for row in self._rows]))
+        words = {part for word in written for part in word.split("/")}
+        return numbers_of(words), set(macs_of(word for word in words if ":" in word))
 
     def address_sets(self) -> set[str]:
         """Return the address sets in matches."""
@@ -69,6 +69,11 @@ def _as_written(row: VersionedRow) -> dict[str, Any]:
     if rule is None or any(end.kind is EndKind.ADDRESS_SET for end in rule.ends | rule.excepted):
         return row.wire
     return {**row.wire, "match": ""}
+
+
+def address_words(text: str) -> set[str]:
+    """Return all that looks like an IP or MAC address, with its prefix length or mask."""
+    return {*_IPV4.findall(text), *_WITH_COLONS.findall(text)}
 
 
 def quoted_names(text: str) -> set[str]:

@@ -26,8 +26,11 @@ Result = dict[str, Any]
 
 def compare(task: RepositoryTask) -> Result:
     """Return the changes that the documents would make, and the rules of others that affect their ports."""
-    rules = foreign_rules(task.client, task.params["owners"], places(task.params["managed_elsewhere"] or ()))
     plan = plan_in_any_order(task.new_review, task.documents("100%"))
+    task.restart_timeout(plan.staged)
+    rules = foreign_rules(
+        plan.staged.unchanged(), task.params["owners"], places(task.params["managed_elsewhere"] or ())
+    )
     return {**_described(task, plan), "foreign_rules": [rule._asdict() for rule in rules]}
 
 

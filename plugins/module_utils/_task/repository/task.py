@@ -9,10 +9,11 @@ import json
 import os
 import time
 from collections import defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
 from functools import cached_property, partial
+from operator import itemgetter
 from pathlib import Path
 from typing import Any, Optional
 
@@ -144,24 +145,52 @@ class RepositoryTask:
         )
 
     def test(self, plan: Optional[RepositoryPlan] = None) -> dict[str, Any]:
-        """Test the expectations on the site, or in a sandbox that has the planned changes."""
-        from ..expectations import verify_expectations
+        """Test the expectations on the site, or in a sandbox that has the planned changes.
 
-        tester = copy(self.module)
-        tester.params = dict(self._test_options)
-        if plan:
-            tester.params["with"] = PlannedChange(plan.staged.writes)
-        self.restart_timeout(self.client)
-        result = verify_expectations(tester)
+        Those in the result `unaffected` are only simulated. Real packets decide what a simulation cannot tell.
+        """
+        everything = set(range(len(self._test_options["expectations"])))
+        unaffected = set(self._unaffected(plan) if plan else self.params["unaffected"])
+        checks = []
+        if unaffected:
+            simulated = self._verify(plan, without=everything - unaffected, answer_by="simulation")["checks"]
+            unaffected -= {check["expectation"] for check in simulated if check["verdict"] == "unknown"}
+            checks = [check for check in simulated if check["expectation"] in unaffected]
+        result: dict[str, Any] = {"checks": [], "answered_by": "packets", "simulated_because": None}
+        if unaffected != everything:
+            result = self._verify(plan, without=unaffected)
+        checks += result["checks"]
+        checks.sort(key=itemgetter("expectation"))
 
         needed: set[str] = set()
-        for check in result["checks"]:
+        for check in checks:
             if check["expect"] == "allow":
                 needed.update(filter(None, [check["sent_by"], *check["delivered_to"]]))
         return {
             "ports": sorted(needed),
-            **{key: result[key] for key in ("failures", "answered_by", "simulated_because")},
+            "failures": [check for check in checks if not check["passed"]],
+            "unaffected": sorted(unaffected),
+            "answered_by": result["answered_by"],
+            "simulated_because": result["simulated_because"],
         }
+
+    def _unaffected(self, plan: RepositoryPlan) -> list[int]:
+        from .unaffected import unaffected_expectations
+
+        if self._test_options["answer_by"] != "auto":
+            return []
+        self.restart_timeout(plan.staged)
+        return unaffected_expectations(plan.staged, self._test_options["expectations"])
+
+    def _verify(self, plan: Optional[RepositoryPlan], without: Collection[int], **options: Any) -> dict[str, Any]:
+        from ..expectations import verify_expectations
+
+        tester = copy(self.module)
+        tester.params = {**self._test_options, **options}
+        if plan:
+            tester.params["with"] = PlannedChange(plan.staged.writes)
+        self.restart_timeout(self.client)
+        return verify_expectations(tester, without)
 
     def southbound_of_tests(self) -> Client:
         """Return a client of the Southbound that the tests read."""

@@ -53,18 +53,29 @@ class EndRange(NamedTuple):
     addresses: AddressRanges
 
 
+class KnownAddresses(NamedTuple):
+    """The addresses of two networks.
+
+    :param present: packets from other networks with such a source do not count.
+    :param omitted: those of workloads that others stand for. No packet with one of them counts.
+    """
+
+    present: Collection[str]
+    omitted: Collection[str]
+
+
 class PacketComparison:
     """The packets of one IP version that arrive only in one of two networks. It needs `many_frames`.
 
     :param before: the first network with the addresses of its ports, and `after` the second.
     :param ports: the senders and receivers to compare.
-    :param addresses: those of the networks. Packets from other networks with such a source do not count.
     :raises TooLarge: a network is too large.
     """
 
     def __init__(
-        self, before: Owners, after: Owners, ports: Affected, addresses: Collection[str], version: int, deadline: float
+        self, before: Owners, after: Owners, ports: Affected, known: KnownAddresses, version: int, deadline: float
     ) -> None:
+        addresses = known.present
         self.version = version
         self.sets = Sets()
         self._ports = PortNumbers(sorted({*before.model.ports, *after.model.ports}))
@@ -82,6 +93,8 @@ class PacketComparison:
             self.before.spoofed(addresses),
             self.after.spoofed(addresses),
             unlikely(self.sets, models, version, addresses),
+            self.after.with_address("src", known.omitted, ALL),
+            self.after.with_address("dst", known.omitted, ALL),
         )
         self.ignored = self.sets.any_of(ignored)
 

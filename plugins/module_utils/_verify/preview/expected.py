@@ -127,6 +127,11 @@ class Entry(NamedTuple):
     receivers: _End
     service: Service
 
+    @property
+    def ranges(self) -> list[AddressRanges]:
+        """The addresses that it names."""
+        return [end.range.addresses for end in (self.senders, self.receivers) if end.range.addresses]
+
 
 def parse_entry(entry: Row) -> Entry:
     """Read an entry.
@@ -201,7 +206,7 @@ class ExpectedChanges:
 
     def _exists(self, name: str) -> bool:
         for network, label in product(self._networks, self._meant([name], set())):
-            if label in network.model.ports or network.labels.has(label):
+            if network.kinds.representative(label) in network.model.ports or network.labels.has(label):
                 return True
         return False
 
@@ -230,7 +235,10 @@ class ExpectedChanges:
         """Return whether names and address ranges together cover a part of a result."""
         connection = part.connection
         service = service_of({"protocol": connection.protocol, "ports": connection.ports})
-        actual = Connections(whole.senders & connection.senders, whole.receivers & connection.receivers, service)
+        all_like = network.kinds.all_like
+        actual = Connections(
+            whole.senders & all_like(connection.senders), whole.receivers & all_like(connection.receivers), service
+        )
         if not actual.senders or not actual.receivers:
             return True  # these packets belong to another result
         expected = []
@@ -261,7 +269,8 @@ def _in_range(network: CompiledNetwork, part: RangedConnection, end_range: EndRa
     workloads = network.workload_ports
     for name in ports:
         if name in workloads:
-            own = [ip for ip in network.owners.of_port[name] if ip_address(ip).version == part.version]
+            addresses = network.owners.of_port[network.kinds.representative(name)]
+            own = [ip for ip in addresses if ip_address(ip).version == part.version]
             if own and all(map(end_range.addresses.has, own)):
                 covered.add(name)
         elif end_range in part.ranges:

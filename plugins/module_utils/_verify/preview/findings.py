@@ -21,10 +21,11 @@ from ..proof.question import IsolationQuestion, many_frames
 from ..proof.source import FlowSource
 from ..reachability.every_packet import reason
 from ..reachability.rule import SIMULATION
-from .affected import affected
+from .affected import affected, check_size
 from .arrivals import NetworkArrivals
 from .confirm import PacketPath, Witness, WitnessedPath, changed_rule, responsible
-from .connections import EndRange, PacketComparison, PortConnection
+from .connections import EndRange, KnownAddresses, PacketComparison, PortConnection
+from .kinds import WorkloadKinds
 from .labels import Labels
 from .neighbors import PacketSets, with_neighbors
 from .owners import Owners
@@ -45,7 +46,7 @@ _TRIES = 6  # examples of a connection
 
 
 class CompiledNetwork(NamedTuple):
-    """A compiled network."""
+    """A compiled network. Its model lacks the workloads that `kinds` omits, and its labels have them."""
 
     model: Model
     addresses: set[str]
@@ -53,11 +54,12 @@ class CompiledNetwork(NamedTuple):
     labels: Labels
     witness: Witness
     wiring: Wiring
+    kinds: WorkloadKinds
 
     @property
     def workload_ports(self) -> frozenset[str]:
         """The ports that can send and receive."""
-        return frozenset(name for name, port in self.model.ports.items() if port.type in ("", "localport"))
+        return self.kinds.all_like([name for name, port in self.model.ports.items() if port.type in ("", "localport")])
 
     def ports_of(self, labels: Collection[str]) -> set[str]:
         """Return the ports that some labels stand for."""
@@ -66,7 +68,9 @@ class CompiledNetwork(NamedTuple):
     def ends(self, connection: PortConnection | Move) -> Row:
         """Return the names of the senders and receivers of a connection."""
         known = self.workload_ports
-        return {"from": self.labels.of(connection.senders, known), "to": self.labels.of(connection.receivers, known)}
+        senders = self.kinds.all_like(connection.senders)
+        receivers = self.kinds.all_like(connection.receivers)
+        return {"from": self.labels.of(senders, known), "to": self.labels.of(receivers, known)}
 
 
 class ChangedConnection(NamedTuple):
@@ -85,11 +89,17 @@ class RangedConnection(NamedTuple):
     ranges: set[EndRange]
 
 
-def _opened_and_closed(comparison: PacketComparison) -> Iterator[ChangedConnection]:
+def _opened_and_closed(comparison: PacketComparison, kinds: WorkloadKinds) -> Iterator[ChangedConnection]:
     for connection in comparison.opened():
-        yield ChangedConnection(OPENED, connection, [(comparison.after, connection.packets)])
+        yield ChangedConnection(OPENED, _of_kinds(connection, kinds), [(comparison.after, connection.packets)])
     for connection in comparison.closed():
-        yield ChangedConnection(CLOSED, connection, [(comparison.before, connection.packets)])
+        yield ChangedConnection(CLOSED, _of_kinds(connection, kinds), [(comparison.before, connection.packets)])
+
+
+def _of_kinds(connection: PortConnection, kinds: WorkloadKinds) -> PortConnection:
+    """Return a connection with all representatives, so that those of single ones can be joined."""
+    senders = kinds.representatives_like(connection.senders)
+    return connection._replace(senders=senders, receivers=kinds.representatives_like(connection.receivers))
 
 
 def _joined(connections: Iterable[ChangedConnection]) -> list[ChangedConnection]:
@@ -138,6 +148,7 @@ class ConnectionChanges:
         packets: Optional[Packets] = None,
     ) -> None:
         self._networks = {OPENED: (after, before), CLOSED: (before, after)}  # first the network in which packets arrive
+        self._kinds = after.kinds
         self.rows: dict[str, list[Row]] = {OPENED: [], CLOSED: [], MOVED: [], UNKNOWN: []}
         self.left_out: Counter[str] = Counter()
         self.simulated_because = ""  # why real packets have not confirmed each connection
@@ -147,14 +158,15 @@ class ConnectionChanges:
         changed: list[ChangedConnection] = []
         moved: list[tuple[IsolationQuestion, Move]] = []
         ports = affected(before.model, after.model)
-        addresses = before.addresses | after.addresses
+        check_size(ports, after.model)
+        known = KnownAddresses(before.addresses | after.addresses, self._kinds.omitted_addresses)
         self._note_moved_switches(before, after)
         with many_frames():
             for version in (4, 6):
-                comparison = PacketComparison(before.owners, after.owners, ports, addresses, version, deadline)
+                comparison = PacketComparison(before.owners, after.owners, ports, known, version, deadline)
                 self._comparisons[version] = comparison
                 self._opposite.update({comparison.before: comparison.after, comparison.after: comparison.before})
-                changed += _opened_and_closed(comparison)
+                changed += _opened_and_closed(comparison, self._kinds)
                 moved += [(comparison.after, move) for move in moves(comparison)]
                 self._note_obstacles([*comparison.before.obstacles, *comparison.after.obstacles])
                 self._note_redirections(comparison, before, after)
@@ -197,12 +209,14 @@ class ConnectionChanges:
         kind, connection, _packets = changed
         ports = self._networks[kind][0].model.ports
         outside = any(ports[name].type in OUTSIDE for name in connection.senders | connection.receivers)
+        senders = self._kinds.all_like(connection.senders)
+        receivers = self._kinds.all_like(connection.receivers)
         return (
             kind != OPENED,
             not outside,
-            -len(connection.senders) * len(connection.receivers),
-            sorted(connection.senders),
-            sorted(connection.receivers),
+            -len(senders) * len(receivers),
+            sorted(senders),
+            sorted(receivers),
             connection.protocol,
             connection.ports,
         )
@@ -220,7 +234,7 @@ class ConnectionChanges:
             workloads = after.workload_ports
             if name in after.model.ports:
                 switch = after.model.ports[name].datapath
-                on_switch = frozenset(port for port in workloads if after.model.ports[port].datapath == switch)
+                on_switch = workloads & {port.name for port in after.model.ports.values() if port.datapath == switch}
                 workloads = on_switch or workloads
             self._note_rewiring(after, PortConnection(localnet, workloads, "ip", (), NOTHING), text)
             self._note_rewiring(after, PortConnection(workloads, localnet, "ip", (), NOTHING), text)
@@ -330,7 +344,7 @@ def leaves(row: Mapping[str, Any]) -> str:
     return f"leaves as {new} instead of {old}"
 
 
-def compiled(site: CompiledSite, witness: Witness) -> CompiledNetwork:
+def compiled(site: CompiledSite, witness: Witness, labels: Labels, kinds: WorkloadKinds) -> CompiledNetwork:
     """Read a compiled network."""
     with closing(site.client("OVN_Southbound")) as southbound, closing(site.client("OVN_Northbound")) as northbound:
         virtual_ports = read_virtual_ports(southbound)
@@ -344,6 +358,5 @@ def compiled(site: CompiledSite, witness: Witness) -> CompiledNetwork:
         for row in balancers:
             for vip in to_native(row["vips"]):
                 addresses.update(address for address, _port in backends(vip))
-        return CompiledNetwork(
-            model, addresses, Owners(model, virtual_ports), Labels(northbound), witness, read_wiring(northbound)
-        )
+        owners = Owners(model, virtual_ports)
+        return CompiledNetwork(model, addresses, owners, labels, witness, read_wiring(northbound), kinds)

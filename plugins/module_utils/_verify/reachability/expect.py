@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from ipaddress import ip_address
@@ -107,7 +107,7 @@ def named(check: Check) -> Iterator[None]:
         raise
 
 
-def expand(ends: Ends, expectations: list[Row]) -> list[list[Check]]:
+def expand(ends: Ends, expectations: Mapping[int, Row]) -> list[list[Check]]:
     """Return the packets for each connection of all expectations.
 
     `deny` must hold for all of them, and `allow` for one.
@@ -116,7 +116,7 @@ def expand(ends: Ends, expectations: list[Row]) -> list[list[Check]]:
     :raises NotFound: a name or an address does not exist.
     """
     connections: list[list[Check]] = []
-    for number, entry in enumerate(expectations):
+    for number, entry in expectations.items():
         if entry.get("packets") == ANY:
             continue  # every_packet.py handles it
         try:

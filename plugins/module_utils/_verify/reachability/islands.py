@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from functools import cache
 from typing import Optional
 
@@ -37,14 +37,16 @@ class NamedIslands:
         self._named = cache(finder.named)
         self._port = cache(finder.port)
 
-    def of(self, expectations: list[Row]) -> set[Island]:
+    def of(self, expectations: Mapping[int, Row]) -> set[Island]:
         """Return the islands of all expectations."""
         islands = self._finder.network(self._preferred)
-        for number, entry in enumerate(expectations):
-            islands |= self._of_expectation(entry, f"expectations[{number}]")
+        for number, entry in expectations.items():
+            islands |= self.of_expectation(entry, number)
         return islands
 
-    def _of_expectation(self, entry: Row, where: str) -> set[Island]:
+    def of_expectation(self, entry: Row, number: int) -> set[Island]:
+        """Return the islands of both ends of one expectation."""
+        where = f"expectations[{number}]"
         if entry["gateway"] or entry["source_mac"]:  # they can belong to any router
             raise NoSlice
         senders = self._of_end(entry["from"], f"{where}.from")

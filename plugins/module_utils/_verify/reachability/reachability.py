@@ -41,9 +41,11 @@ class _Result(NamedTuple):
     sent: Optional[Packet] = None
 
 
-def check(tools: Tools, expectations: list[Row], state: str, member: int = 1) -> tuple[list[Row], list[str], list[str]]:
+def check(
+    tools: Tools, expectations: Mapping[int, Row], state: str, member: int = 1
+) -> tuple[list[Row], list[str], list[str]]:
     """Return the result for every packet, the ports that were left out, and the warnings of ovn-trace."""
-    to_prove = [(number, entry) for number, entry in enumerate(expectations) if entry.get("packets") == ANY]
+    to_prove = [(number, entry) for number, entry in expectations.items() if entry.get("packets") == ANY]
     for number, entry in to_prove:
         check_options(entry, f"expectations[{number}]", state)
 

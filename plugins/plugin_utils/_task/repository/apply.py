@@ -172,8 +172,10 @@ class ApplyRun:
         self._site.host.say(f"Writing the change of {', '.join(changing)}.")
         allowed = names_in(self._settings.allow_interruptions)
         confirmed = {entry.port for entry in interruptions_in(planned) if entry.is_among(allowed)}
-        ports = [port for port in planned.get("test", {}).get("ports", ()) if port not in confirmed]
-        return self._site.write(planned, wait=self._settings.wait, ports=ports, **options)
+        test = planned.get("test", {})
+        options["ports"] = [port for port in test.get("ports", ()) if port not in confirmed]
+        options["unaffected"] = test.get("unaffected", [])
+        return self._site.write(planned, wait=self._settings.wait, **options)
 
     def _notes(self, planned: Result, outcome: Result) -> list[str]:
         """Return what the answer of a successful run says beside the change."""

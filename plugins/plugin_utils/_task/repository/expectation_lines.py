@@ -26,7 +26,13 @@ def tested_lines(result: Optional[Result], expectations: int) -> list[str]:
     """Return what a test that has passed rests on."""
     if result is None:
         return ["Nothing was tested: ovn_expectations is empty."]
-    if result["answered_by"] == "packets" and not result["simulated_because"]:
+    has_packets = result["answered_by"] == "packets" and not result["simulated_because"]
+    if has_packets and (simulated := len(result["unaffected"])):
+        return [
+            f"Expectations met: {expectations - simulated} with real packets in the sandbox, "
+            f"and {simulated} in a simulation, since the change does not concern their networks."
+        ]
+    if has_packets:
         return [f"Expectations met: {expectations}, with real packets in the sandbox."]
     if not result["simulated_because"]:
         return [f"Expectations met: {expectations}, in a simulation."]

@@ -45,7 +45,7 @@ def test_only_differences_are_reported(directory: Path, sb: Ovsdb) -> None:
             },
         }
         found = host.module("deployment_info", gateway)
-        assert "ovn-cms-options is missing" in found["differences"]["chassis"]
+        assert "ovn-cms-options changes to enable-chassis-as-gw" in found["differences"]["chassis"]
         assert "br-ex is missing" in found["differences"]["chassis"]
         host.module("chassis", {"db": host.ovs.unix, **host.module("deployment_info", options)["options"]})
         wait_for(lambda: not differences(), "the chassis has all its settings")

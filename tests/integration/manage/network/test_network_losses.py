@@ -31,7 +31,7 @@ from ansible_collections.northbound.ovn.tests.support.network_databases import (
     team,
 )
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import run_module, texts_of, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import run_module, texts_of, warning_codes, warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
 
@@ -139,15 +139,16 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
         ),
     ):
         options = changed(BANK, path, value)
-        assert words in losses(site.apply(options, check=True)), path
-        result = site.apply(options)
+        warns = "stands for the whole subnet" if value == "10.9.0.0/2" else ""
+        assert words in losses(site.apply(options, check=True, warns=warns)), path
+        result = site.apply(options, warns=warns)
         assert words in losses(result), path
         assert (
             "ansible-playbook -i INVENTORY northbound.ovn.undo -e ovn_owner=shop -e ovn_documents_backup_dir="
             in result["msg"]
         )
         assert result["msg"] in losses(result)
-        assert not warning_texts(site.apply(options)), "only the change has the warning"
+        assert "network_loss" not in warning_codes(site.apply(options, warns=warns)), "only the change has the warning"
         assert "afterwards" not in str(warning_texts(site.undo("shop"))), path
         assert site.export() == before, path
 

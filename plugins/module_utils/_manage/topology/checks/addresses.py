@@ -7,10 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence, Set
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.ovsdb.changes import Operation
 from ...._base.ovsdb.client import Client
-from ...address_conflicts.check import AddressWarnings, contradictions
+from ...address_conflicts.check import AddressWarnings, contradictions, contradictions_of_each
 from ...address_conflicts.rows import COLUMNS, SWITCH, Table
+from ...address_conflicts.scope import Uuids
 from ..document.nodes import Node
 
 # existing rows of a document, above which reading them again takes longer than reading the missing columns of whole
@@ -20,7 +22,19 @@ _LARGE = 500
 
 def address_warnings(client: Client, roots: Sequence[Node], operations: Iterable[Operation]) -> AddressWarnings:
     """Return the warnings for a planned document."""
-    known: dict[str, Table] = {}  # the existing rows of the document
+    known, listed = _existing_rows(roots)
+    is_large = sum(map(len, known.values())) > _LARGE
+    return contradictions(client, operations, listed, known if is_large else None)
+
+
+def warnings_of_unchanged(client: Client, documents: Sequence[Sequence[Node]]) -> list[list[Diagnostic]]:
+    """Return the warnings for each of some documents whose plans have no change."""
+    return contradictions_of_each(client, [_existing_rows(roots)[1] for roots in documents])
+
+
+def _existing_rows(roots: Sequence[Node]) -> tuple[dict[str, Table], Uuids]:
+    """Return the existing rows of a document, and the uuids of those whose addresses it decides."""
+    known: dict[str, Table] = {}
     bare_switches = set()
     for root in reversed(roots):
         if root.kind.entity.table not in COLUMNS:
@@ -35,8 +49,7 @@ def address_warnings(client: Client, roots: Sequence[Node], operations: Iterable
     listed: dict[str, Set[str]] = {table: rows.keys() for table, rows in known.items()}
     if SWITCH in listed:
         listed[SWITCH] -= bare_switches
-    is_large = sum(map(len, known.values())) > _LARGE
-    return contradictions(client, operations, listed, known if is_large else None)
+    return known, listed
 
 
 def _add_existing(known: dict[str, Table], nodes: list[Node]) -> None:

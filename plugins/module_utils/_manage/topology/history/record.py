@@ -51,6 +51,7 @@ class Record:
     :param summarize: returns the lines that tell a plan in the user's words.
     :param find_interruptions: returns the running workloads that a plan interrupts.
     :param may_interrupt: the only workloads that the change may interrupt; `None` for no limit.
+    :param checks_unchanged: whether to look for address conflicts if the plan has no change.
     :param digest: that of the change, once it is planned.
     :param summary: its lines, likewise.
     :param warnings: those about the last plan.
@@ -70,6 +71,7 @@ class Record:
     summarize: Optional[Callable[[Client, TreePlan], list[str]]] = None
     find_interruptions: Optional[Callable[[Client, TreePlan], list[Interruption]]] = None
     may_interrupt: Optional[Collection[str]] = None
+    checks_unchanged: bool = True
     id: str = field(default_factory=_new_id)
     digest: str = ""
     summary: list[str] = field(default_factory=list)

@@ -1,0 +1,172 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The shortcuts for many teams change no result: shared rows, and real packets only where the change is."""
+
+from __future__ import annotations
+
+import json
+import random
+from collections.abc import Iterator
+from contextlib import closing
+from copy import deepcopy
+from itertools import product
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import shared_rows
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client, Select
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository import unaffected
+from ansible_collections.northbound.ovn.tests.support.copies import install
+from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, team
+from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
+from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+
+SEEDS = [0, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(1, 12))]
+TEAMS = [f"t{number}" for number in range(6)]
+EGRESS = {"direction": "egress"}
+
+
+def network(number: int) -> Result:
+    """Return a team with a public web server. Teams 0 and 1 are peers, and team 3 only admits team 2."""
+    name = TEAMS[number]
+    ingress: Result = {"direction": "ingress", "protocol": "tcp", "ports": [80]}
+    if number == 3:
+        ingress["from"] = ["192.0.2.102", "203.0.113.0/24", "10.3.0.0/24"]
+    return team(
+        name,
+        uplink={**UPLINK, "address": f"192.0.2.10{number}", "chassis": ["gw1"]},
+        subnets={"main": {"cidr": f"10.{number}.0.0/24", "groups": ["web"]}},
+        workloads={f"{name}-web": {"floating_ip": f"192.0.2.11{number}"}, f"{name}-app": {}},
+        security_groups={"web": [ingress, EGRESS]},
+        peers={TEAMS[1 - number]: {"cidr": f"10.{1 - number}.0.0/24"}} if number < 2 else {},
+    )
+
+
+def edited(definition: Result, chance: random.Random) -> Result:
+    """Return a team with a change that can break its own connections, or those of others."""
+    new = deepcopy(definition)
+    web = new["workloads"][f"{new['name']}-web"]
+    kind = chance.choice(["port", "egress", "address", "floating_ip", "workload", "peer"])
+    if kind == "port":
+        new["security_groups"]["web"][0]["ports"] = [443]
+    elif kind == "egress":
+        new["security_groups"]["web"].remove(EGRESS)
+    elif kind == "address":
+        new["uplink"]["address"] = "192.0.2.120"
+    elif kind == "floating_ip":
+        web["floating_ip"] = "192.0.2.121"
+    elif kind == "workload":
+        new["workloads"][f"{new['name']}-db"] = {}
+    else:
+        new["peers"] = {}
+    return new
+
+
+def unordered(rows: list[Result]) -> list[str]:
+    return sorted(json.dumps(row, sort_keys=True) for row in rows)
+
+
+def test_own_searches_equal_those_of_the_server(nb: Ovsdb, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each function is tried on each column, with a stored value."""
+    add_site(sb)
+    for number in range(2, 4):
+        Networks(nb, sb).apply(network(number))
+    monkeypatch.setattr(shared_rows, "MOST_SEARCHES", 0)
+    with closing(Client("OVN_Northbound", nb.remotes)) as client:
+        shared = shared_rows.SharedRows(client)
+        for table, rows in nb.tables().items():
+            selects = []
+            for row, function in product(rows[:2], ("==", "!=", "includes", "excludes")):
+                for column, wire in row.items():
+                    selects += [Select(table, ((column, function, wire),), shown) for shown in (("_uuid",), (column,))]
+            assert [*map(unordered, shared.select(selects))] == [*map(unordered, client.select(*selects))], table
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_shared_rows(nb: Ovsdb, sb: Ovsdb, directory: Path, monkeypatch: pytest.MonkeyPatch, seed: int) -> None:
+    """A review has the plan and the warnings that each network gets in a task of its own."""
+    chance = random.Random(seed)
+    add_site(sb)
+    runs = RepositoryRuns(nb, sb, directory)
+    runs.commit(*map(network, range(len(TEAMS))))
+    runs.apply()
+    for number in chance.sample(range(len(TEAMS)), 2):
+        address = chance.choice([f"192.0.2.10{number}", f"192.0.2.11{number}"])
+        port = f"other-{number}"
+        nb.ctl("lsp-add", "public", port, "--", "lsp-set-addresses", port, f"02:00:00:00:00:0{number} {address}")
+    runs.commit(edited(network(chance.randrange(2, len(TEAMS))), chance))
+
+    monkeypatch.setattr(shared_rows, "MOST_SEARCHES", chance.choice([0, 3]))
+    plans = runs.site(TEAMS).plan("review", diff=False, prune_limit="100%")["plans"]
+    assert [plan["owner"] for plan in plans] == TEAMS
+    for plan in plans:
+        options = {**runs.options, **runs.documents[plan["owner"]], "prune_limit": "100%"}
+        alone = run_module("network", options, check=True, warnings=True)
+        assert plan["counts"] == alone["counts"]
+        assert unordered(plan["advice"]) == unordered(alone.get("diagnostics", []))
+    assert sum("other-" in str(plan["advice"]) for plan in plans) >= 1
+
+
+def allowed(sender: Any, to: Result) -> Result:
+    return {"from": sender, "to": to, "protocol": "tcp", "destination_ports": [80], "expect": "allow"}
+
+
+def expectations() -> list[Result]:
+    entries = [allowed({"workloads": [f"{name}-app"]}, {"workloads": [f"{name}-web"]}) for name in TEAMS]
+    entries += [allowed("internet", {"floating_ips": [f"{name}-web"]}) for name in TEAMS if name != "t3"]
+    entries.append(allowed({"workloads": ["t0-app"]}, {"workloads": ["t1-web"]}))
+    entries.append(allowed({"workloads": ["t2-app"]}, {"floating_ips": ["t3-web"]}))
+    return entries
+
+
+@pytest.fixture(name="runs")
+def _runs(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[RepositoryRuns]:
+    release = list(suites())[-1]
+    install(release, monkeypatch)
+    site = Site(directory, release)
+    add_site(site.sb)
+    runs = RepositoryRuns(site.nb, site.sb, directory)
+    runs.test_options = {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes}
+    runs.commit(*map(network, range(len(TEAMS))))
+    runs.apply(wait="sb")
+    yield runs
+    site.stop()
+
+
+def review(runs: RepositoryRuns) -> Result:
+    test = {**runs.test_options, "expectations": expectations()}
+    return dict(runs.site(TEAMS).plan("review", diff=False, prune_limit="100%", test=test)["test"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", SEEDS)
+def test_no_failure_is_missed(runs: RepositoryRuns, monkeypatch: pytest.MonkeyPatch, seed: int) -> None:
+    """Each expectation that fails with real packets still gets them on a large site."""
+    chance = random.Random(seed)
+    before = network(chance.randrange(len(TEAMS)))
+    runs.commit(next(new for new in iter(lambda: edited(before, chance), None) if new != before))
+    small = review(runs)
+    monkeypatch.setattr(unaffected, "MOST_PORTS", 10)
+    large = review(runs)
+
+    failing = [failure["expectation"] for failure in small["failures"]]
+    assert (small["unaffected"], small["answered_by"]) == ([], "packets")
+    assert large["unaffected"]
+    assert set(failing).isdisjoint(large["unaffected"])
+    assert [failure["expectation"] for failure in large["failures"]] == failing
+
+
+@pytest.mark.slow
+def test_answer_has_both_counts(runs: RepositoryRuns, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(unaffected, "MOST_PORTS", 10)
+    runs.documents["t5"]["workloads"]["t5-db"] = {}
+    answer = "\n".join(runs.apply(expectations=expectations(), wait="sb").lines)
+    assert "Expectations met: 3 with real packets in the sandbox, and 10 in a simulation, since" in answer
+
+    runs.documents["t2"]["uplink"]["address"] = "192.0.2.120"
+    runs.apply(expectations=expectations(), fails="1 of 13 expectations were not met")

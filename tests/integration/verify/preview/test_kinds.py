@@ -1,0 +1,147 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A preview with a few workloads of each kind lists the same connections as one with all of them."""
+
+from __future__ import annotations
+
+import random
+from itertools import product
+from typing import Any
+
+import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._task import compare_copies
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview import affected, kinds
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.expected import service_of
+from ansible_collections.northbound.ovn.tests.support.copies import install
+from ansible_collections.northbound.ovn.tests.support.meaning.generator import PORTS, random_edit, random_site
+from ansible_collections.northbound.ovn.tests.support.network_databases import team
+from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+
+pytestmark = pytest.mark.slow
+SERVICES = [(protocol, port) for protocol in (1, 6, 17, 47) for port in (22, *PORTS)]
+WORKLOADS = [f"w{number}" for number in range(10, 20)]
+
+
+@pytest.fixture(autouse=True)
+def _programs(monkeypatch: pytest.MonkeyPatch) -> None:
+    install(list(suites())[-1], monkeypatch)
+
+
+@pytest.fixture(name="omitted")
+def _omitted(monkeypatch: pytest.MonkeyPatch) -> set[str]:
+    """Collect the addresses that previews omit."""
+    addresses: set[str] = set()
+
+    def omit(*arguments: Any) -> kinds.WorkloadKinds:
+        found = kinds.omit_alike_workloads(*arguments)
+        addresses.update(found.omitted_addresses)
+        return found
+
+    monkeypatch.setattr(compare_copies, "omit_alike_workloads", omit)
+    return addresses
+
+
+def preview(before: Result, after: Result, fails: str = "", **options: Any) -> Result:
+    documents = {"base_document": before, "document": after}
+    return run_module("topology_preview", {**documents, "limit": 10000, **options}, fails=fails, warnings=True)
+
+
+def with_copies(definition: Result, chance: random.Random) -> Result:
+    """Add five workloads that are like one of a network, and five like another. None of them is a backend."""
+    backends = {given["to"].get("group") for given in definition["load_balancers"].values()}
+    workloads = dict(definition["workloads"])
+    for name in chance.sample(sorted(workloads), 2):
+        given = workloads[name]
+        groups = [group for group in given["groups"] if group not in backends]
+        copied = {"subnet": given["subnet"], "groups": groups, "port_security": chance.random() < 0.8}
+        workloads.update({f"{name}-{number}": dict(copied) for number in range(5)})
+    return {**definition, "workloads": workloads}
+
+
+def ports_of(labels: list[str], definition: Result) -> set[str]:
+    ports = {label for label in labels if not label.startswith(("group ", "subnet "))}
+    for name, given in definition["workloads"].items():
+        groups = [*given["groups"], *definition["subnets"][given["subnet"]].get("groups", ())]
+        if not {f"subnet {given['subnet']}", *(f"group {group}" for group in groups)}.isdisjoint(labels):
+            ports.add(name)
+    return ports
+
+
+def connections(result: Result, before: Result, after: Result) -> set[tuple[Any, ...]]:
+    """Return each listed pair with each service, whether it is confirmed or not."""
+    found = set()
+    for kind, definition in (("opened", after), ("closed", before)):
+        for row in [*result[kind], *(row for row in result["unknown"] if kind in row["may_be"])]:
+            service = service_of(row)
+            services = [pair for pair in SERVICES if pair[0] in service.protocols and pair[1] in service.ports]
+            pairs = product(ports_of(row["from"], definition), ports_of(row["to"], definition))
+            found.update((kind, *pair, one) for pair in pairs if pair[0] != pair[1] for one in services)
+    return found
+
+
+@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(2, 21))])
+def test_random_edits(monkeypatch: pytest.MonkeyPatch, omitted: set[str], seed: int) -> None:
+    chance = random.Random(seed)
+    before = with_copies(random_site(seed)[0], chance)
+    for _attempt in range(10):  # most edits change nothing
+        after = random_edit(before, chance)
+        by_kind = connections(preview(before, after), before, after)
+        if by_kind:
+            break
+    assert omitted
+    monkeypatch.setattr(kinds, "REPRESENTATIVES", 1000)
+    assert by_kind == connections(preview(before, after), before, after)
+
+
+def switch(*matches: str, **sets: list[str]) -> Result:
+    """Return a switch with ten ports that receive only what some matches allow."""
+    entries = {name: [f"02:00:00:00:00:{name[1:]} 10.0.0.{name[1:]}"] for name in WORKLOADS}
+    acls = [{"direction": "to-lport", "priority": 1000, "match": "ip", "action": "drop"}]
+    acls += [{"direction": "to-lport", "priority": 1001, "match": match, "action": "allow"} for match in matches]
+    ports = [{"name": name, "addresses": entry, "port_security": entry} for name, entry in entries.items()]
+    return {
+        "logical_switches": [{"name": "lan", "ports": ports, "acls": acls}],
+        "address_sets": [{"name": name, "addresses": addresses} for name, addresses in sets.items()],
+    }
+
+
+@pytest.mark.parametrize(
+    ("match", "receivers", "omits"),
+    [
+        ('outport == "w18"', ["w18"], True),
+        ("ip4.dst == 10.0.0.18", ["w18"], True),
+        ("ip4.dst == 0x0a000012", ["w18"], True),
+        ("eth.dst == 02:00:00:00:00:18", ["w18"], True),
+        ("ip4.dst == $chosen", ["w17", "w18", "w19"], True),
+        ("ip4.dst == 10.0.0.16/28", WORKLOADS[6:], True),
+        ("ip4.dst == 0.0.0.1/0.0.0.1", WORKLOADS[1::2], True),
+        ("ip4.dst > 10.0.0.17", ["w18", "w19"], False),
+        ("ip4.dst[0..3] == 2", ["w18"], False),
+    ],
+)
+def test_rules_that_tell_workloads_apart(omitted: set[str], match: str, receivers: list[str], omits: bool) -> None:
+    chosen = ["10.0.0.17", "10.0.0.18/31"]
+    result = preview(switch(chosen=chosen), switch(f"ip4 && tcp.dst == 22 && {match}", chosen=chosen))
+    assert sorted({name for row in result["opened"] for name in row["to"]}) == receivers
+    assert bool(omitted) is omits
+
+
+@pytest.mark.parametrize(
+    ("to", "is_expected"),
+    [(WORKLOADS, True), (WORKLOADS[:-1], False), (["10.0.0.10-10.0.0.19"], True), (["10.0.0.10-10.0.0.18"], False)],
+)
+def test_expected_receivers(omitted: set[str], to: list[str], is_expected: bool) -> None:
+    options = {"fail_on": ["opened"], "expected": [{"to": to}]}
+    preview(switch(), switch("ip4 && tcp.dst == 22"), "" if is_expected else "not expected", **options)
+    assert omitted
+
+
+def test_limit_counts_only_workloads_that_differ(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(affected, "MOST_ROUTED_RECEIVERS", 5)
+    before = team("red", workloads={"w[1:8]": {"groups": ["db"]}})
+    opened = {"security_groups": {"db": [{"direction": "ingress"}]}}
+    preview(before, {**before, **opened})
+    before["workloads"]["w[1:8]"]["floating_ip"] = "auto"
+    preview(before, {**before, **opened}, fails="concerns 8 workloads")
