@@ -111,6 +111,7 @@
     exception_without_effect: An `except` entry does not have the intended effect.
     floating_ip_hides_routed_address: External clients cannot use the routed address of a workload with a floating IP.
     flooded_packets_rejected: A workload without port security makes OVN reject the packets of its neighbors.
+    snat_ports_taken: The forwards and load balancers at the router's address leave no wide range of ports for outgoing connections.
     uplink_crowded: An uplink has nearly more routers than OVN can serve. The `health` playbook reports this too.
     gateway_lacks_physical_network: A gateway chassis lacks the physical network of its uplink.
     gateways_fail_together: With only two chassis, an uplink stops if either one fails.

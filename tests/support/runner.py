@@ -217,6 +217,8 @@ def run_module(
         raise ModuleFailed(name, fails, result)
     assert code == ("1" if failed else "0"), f"{name}: exit code {code}"
     _check_codes(name, result)
+    if "warnings" in result:
+        result["warnings"] = printed_warnings(result)
     if not warnings:
         result.pop("warnings", None)
         found = [record for record in result.pop("diagnostics", []) if record["code"] not in (*INCOMPLETE, *REMOVALS)]

@@ -181,6 +181,7 @@ ACCEPTABLE_CODES = (
     "several_source_nat_rules",
     "similar_row",
     "simulated",
+    "snat_ports_taken",
     "some_backends_blocked",
     "southbound_unreadable",
     "spare_down",

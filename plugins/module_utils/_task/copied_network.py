@@ -78,10 +78,9 @@ CopySite = Callable[[AnsibleModule, Daemons, Mapping[str, str], Optional[SliceRe
 def schema(paths: Mapping[str, str], program: str, name: str) -> str:
     """Return the path of a schema file of a program: `ovn-nb`, `ovn-sb` or `vswitch`."""
     package, variable = _DATA[program]
-    prefix = os.path.dirname(os.path.realpath(os.path.dirname(paths[program])))
-    directory = f"{prefix}/share/{package}"
-    if not os.path.isdir(directory):
-        directory = os.environ.get(variable, directory)
+    folders = [os.path.realpath(os.path.dirname(paths[program])), os.path.dirname(os.path.realpath(paths[program]))]
+    beside = [f"{os.path.dirname(folder)}/share/{package}" for folder in folders]
+    directory = next(filter(os.path.isdir, beside), os.environ.get(variable, beside[0]))
     return f"{directory}/{name}.ovsschema"
 
 
@@ -141,7 +140,7 @@ def compile_copy(
     with closing(site.client(NORTHBOUND)) as northbound:
         assume_alive(northbound, bindings.closed if bindings else ())
     site.compile()
-    use_unchecked_backends(site.client)
+    use_unchecked_backends(site.client, bindings.offline if bindings else ())
     return site.remote, network
 
 

@@ -9,6 +9,7 @@ Private to the northbound.ovn collection.
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from contextlib import closing
 from functools import partial
 from typing import Any, Optional
 
@@ -18,14 +19,16 @@ from .._base.errors import InvalidValue
 from .._ovn.graph.names import INTERNET
 from .._ovn.slice.finder import IslandFinder
 from .._ovn.slice.island import Island
+from .._ovn.southbound.unchecked_backends import never_started_backends
 from .._verify.reachability.ends import SENDERS, SERVICES
 from .._verify.reachability.islands import NamedIslands
 from .._verify.reachability.outcomes import Tools
 from .._verify.reachability.reachability import check
 from .._verify.trace.program import checked_states
 from .answer import ANSWER_SPEC, answer
-from .copy_change import EARLIER_SPEC
+from .copy_change import EARLIER_SPEC, PlannedChange
 from .lazy_copy import copy_as_proposed
+from .module import has_change, has_no_site, southbound_queries
 from .sliced_site import SliceRequest
 
 Numbered = Mapping[int, dict[str, Any]]  # expectations by their position in the option
@@ -61,12 +64,24 @@ def verify_expectations(module: AnsibleModule, without: Collection[int] = ()) ->
     :param without: the numbers of the expectations to skip.
     """
     params = module.params
+    if _needs_own_flows(module):
+        params["with"] = PlannedChange([])
     chosen = {number: entry for number, entry in enumerate(params["expectations"]) if number not in without}
     request = SliceRequest(partial(_named_islands, params, chosen))
     question = partial(_check_expectations, params, chosen)
     result = answer(module, question, _obstacle(params), request, copy_as_proposed)
     failures = [entry for entry in result["checks"] if not entry["passed"]]
     return {"changed": False, "total": len(result["checks"]), "failures": failures, **result}
+
+
+def _needs_own_flows(module: AnsibleModule) -> bool:
+    """Whether the flows of the site omit backends that have never started, and this host can compile others."""
+    params = module.params
+    is_of_site = not (has_change(params) or has_no_site(params) or params["archive"])
+    if not is_of_site or not params["nb_remotes"] or not module.get_bin_path("ovn-northd"):
+        return False
+    with closing(southbound_queries(params)) as southbound:
+        return bool(never_started_backends(southbound))
 
 
 def spell_out(params: dict[str, Any]) -> None:

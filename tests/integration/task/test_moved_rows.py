@@ -91,3 +91,18 @@ def test_task_notices_a_group_that_ovn_northd_has_lost(site: Site, monkeypatch: 
     result = run_module("port_group", {**task, "name": "servers", "ports": ["db-1"]}, warnings=True)
     is_lost = not site.sb.rows("Port_Group")
     assert any("inc-engine/recompute" in text for text in warning_texts(result)) is is_lost
+
+
+def test_unchanged_task_notices_a_lost_group(site: Site) -> None:
+    document = {"logical_switches": [SWITCH], "port_groups": [{"name": "servers", "ports": ["db-1"]}]}
+    task = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "document": document}
+    run_module("topology", {**task, "wait": "sb"})
+    site.northd.pause()
+    site.nb.ctl("pg-del", "servers")
+    run_module("topology", {**task, "wait": "none"})
+    site.northd.resume()
+    site.settle()
+    result = run_module("topology", {**task, "wait": "sb"}, warnings=True)
+    is_lost = not site.sb.rows("Port_Group")
+    assert not result["changed"]
+    assert any("inc-engine/recompute" in text for text in warning_texts(result)) is is_lost

@@ -153,12 +153,13 @@ class Site:
         if sender and _has_stateless_rule(sender, service):
             raise NotStated("stateless rules do not work with load balancers")
         inner = service._replace(port=listener.backend_port)
-        if sender in listener.backends and self.is_denied(sender, True, View((source, inner))):
+        is_own_client = sender and sender.network is listener.backends[0].network
+        if is_own_client and any(self.is_denied(backend, True, View((source, inner))) for backend in listener.backends):
             return []
         targets = [backend.own[destination.version] for backend in listener.backends]
         aliases = [(destination, service), *((target, inner) for target in targets)]
         excepted_by = [destination, *targets]
-        is_of_peer = sender and sender.network is not listener.backends[0].network
+        is_of_peer = sender and not is_own_client
         if is_of_peer:
             excepted_by = []  # blocking a peer's load balancer takes a deny rule
         elif sender and self._reopens(sender, aliases, excepted_by):
@@ -291,7 +292,19 @@ class Site:
             outcome = min(outcome, self.passes(connection.sender, False, route.at_sender, route.is_hairpin))
         if route.receiver:
             outcome = min(outcome, self.passes(route.receiver, True, route.at_receiver, route.is_hairpin))
+        if connection.sender and route.receiver and self._denies_stateless_reply(connection.sender, route):
+            outcome = min(outcome, Outcome.NO_REPLY)
         return outcome
+
+    def _denies_stateless_reply(self, sender: Workload, route: Route) -> bool:
+        """A stateless reply to a floating IP of the same network counts as a request for its ingress deny rules."""
+        source, service = route.at_receiver.seen
+        receiver = route.receiver
+        if receiver.network is not sender.network or source != sender.floating.get(source.version):
+            return False
+        if all(rule.is_stateful for rule in self.allow_rules(receiver, True, route.at_receiver)):
+            return False
+        return self.is_denied(sender, True, View((receiver.own[source.version], service._replace(port=_CLIENT_PORT))))
 
     def passes(self, workload: Workload, is_ingress: bool, view: View, is_hairpin: bool = False) -> Outcome:
         """Apply the rules of one workload to a request, and after a stateless rule to the reply too."""

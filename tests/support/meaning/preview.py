@@ -59,6 +59,8 @@ def judge_preview(verdicts: Verdicts, definition: Options, chosen: Options, chan
         for row in result[kind]:
             if row["ip_version"] is None:  # it stands for one version or both
                 listed -= {entry for entry in _listed(row, network) if entry.in_other_version in changed} - changed
+        if _routes_link_local_sources(before) is not _routes_link_local_sources(after):  # the model has no such source
+            listed = {entry for entry in listed if entry.version == 4 or entry in changed}
         for entry in sorted(entry for entry in changed | listed if _is_modeled(entry, network)):
             agrees = entry in changed and entry in listed
             should = "is missing" if entry in changed else "has not changed"
@@ -67,6 +69,10 @@ def judge_preview(verdicts: Verdicts, definition: Options, chosen: Options, chan
                 None if not agrees and entry in unknown else agrees,
                 f"{kind}: {entry} {should}, after {edit}",
             )
+
+
+def _routes_link_local_sources(network: Network) -> bool:
+    return not any(rule.denies for rules in network.rules.values() for rule in rules)
 
 
 def _difference(old: Options, new: Options) -> Options:

@@ -32,6 +32,7 @@ from ..._ovn.southbound.lost_groups import LOSS, RECOMPUTE, lost_port_groups
 from ..._ovn.southbound.read import GLOBAL, Row, native_rows, rows_of, where, with_external_id
 from ..._ovn.southbound.wait import PAUSE, incremented, synchronise, wait_for
 from ..._ovn.tables.named import label_of
+from ..._ovn.tables.releases import older
 from .duplicate_claims import CLAIMING, taken_keys, taken_tunnel_keys
 from .missing_chassis import REFERRING, missing_chassis
 from .offline_backends import wait_for_backends
@@ -125,6 +126,22 @@ def effect_warnings(
     return warnings
 
 
+def unchanged_group_warnings(
+    client: Client, southbound: Callable[[], Client], uuids: Collection[str]
+) -> list[Diagnostic]:
+    """Warn about port groups that the Southbound has lost after earlier tasks. Older releases lose none."""
+    if not uuids or older(client.schema.name, "25.09", client.schema.version):
+        return []
+    with suppress(OvsdbError), closing(southbound()) as sb:
+        return _lost_groups(client, sb, uuids)
+    return []
+
+
+def _lost_groups(client: Client, sb: Client, uuids: Collection[str]) -> list[Diagnostic]:
+    groups = lost_port_groups(client, sb, uuids)
+    return [Diagnostic("port_group_lost", f"{PORT_GROUPS} {group}", LOSS, RECOMPUTE) for group in groups]
+
+
 def _without_effect(
     client: Client,
     southbound: Callable[[], Client],
@@ -143,8 +160,7 @@ def _without_effect(
             warnings += _without_flows(client, sb, table, rows.get(table, ()), reported_next_hops)
         warnings += _unassigned(client, southbound, rows.get(PORTS, ()))
         warnings += _without_binding(client, sb, rows)
-        for group in lost_port_groups(client, sb, rows.get(PORT_GROUPS, ())):
-            warnings.append(Diagnostic("port_group_lost", f"{PORT_GROUPS} {group}", LOSS, RECOMPUTE))
+        warnings += _lost_groups(client, sb, rows.get(PORT_GROUPS, ()))
         warnings += [
             *missing_chassis(client, sb, rows),
             *taken_tunnel_keys(client, rows),

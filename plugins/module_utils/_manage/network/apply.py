@@ -37,7 +37,7 @@ from .allocation.peer_links import Peering, read_peering
 from .allocation.subnet_identity import keep_health_check_sources, renamed_switches, with_earlier_gateways
 from .checks.addresses import hidden_routed_addresses, taken_shared_addresses
 from .checks.external_dhcp import filtered_server_warnings, unknown_address_warnings
-from .checks.listeners import listener_warnings
+from .checks.listeners import crowded_port_warnings, listener_warnings
 from .checks.prune_limit import prune_limit
 from .checks.rules import flood_warnings, rule_warnings
 from .checks.shared_segments import shared_segments
@@ -223,6 +223,7 @@ class _Attempt:
         yield from large_reply_warnings(network, allocation, site)
         yield from rule_warnings(network, allocation)
         yield from flood_warnings(network)
+        yield from crowded_port_warnings(network, site.release)
         yield from self.peer_warnings
         if network.peers:
             from .checks.peers import confusion_warnings

@@ -110,6 +110,11 @@ def apply_source(
         from ..effects.ineffective import wait_for_effect
 
         warnings = wait_for_effect(client, newest, wait, southbound, written, warnings, current.reported_next_hops)
+    if wait != "none" and southbound and not check:
+        from ..effects.ineffective import unchanged_group_warnings
+
+        groups = {node.row.uuid for node in plans[-1].document if node.row and node.kind.entity.table == "Port_Group"}
+        warnings += unchanged_group_warnings(client, southbound, groups - written.get("Port_Group", set()))
     return TopologyOutcome(plans, warnings, written)
 
 

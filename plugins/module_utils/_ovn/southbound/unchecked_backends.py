@@ -8,7 +8,7 @@ Since OVN 26.09 they are offline. Before, they had no status, and load balancers
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from contextlib import closing
 from typing import NamedTuple
 
@@ -22,7 +22,8 @@ _SCHEMA_OF_26_09 = (21, 13, 0)
 _NEVER_BOUND = Select(
     "Service_Monitor", (OFFLINE, ("chassis_name", "==", ""), ("remote", "==", False)), ("logical_port", "ip", "port")
 )
-_FORGET = {"op": "update", "table": "Service_Monitor", "where": [list(OFFLINE)], "row": {"status": ["set", []]}}
+_OFFLINE = Select("Service_Monitor", (OFFLINE,), ("_uuid", "logical_port", "ip", "port"))
+_FORGET = {"op": "update", "table": "Service_Monitor", "row": {"status": ["set", []]}}
 
 
 def backends_start_offline(southbound: Client) -> bool:
@@ -46,16 +47,22 @@ def never_started_backends(southbound: Client) -> set[CheckedBackend]:
     return {CheckedBackend(**monitor) for monitor in monitors}
 
 
-def use_unchecked_backends(connect: Callable[[str], Client]) -> None:
+def use_unchecked_backends(connect: Callable[[str], Client], failed: Collection[CheckedBackend] = ()) -> None:
     """Let the load balancers of a newly compiled copy use their backends, which no chassis has checked.
 
     :param connect: returns a client of a database of the copy.
+    :param failed: these stay offline.
     """
     with closing(connect("OVN_Southbound")) as southbound:
-        (forgotten,) = southbound.transact([_FORGET])
-    if forgotten["count"]:
-        with closing(connect("OVN_Northbound")) as northbound:
-            wait_for_statuses(northbound, "sb", lambda: connect("OVN_Southbound"))
+        (monitors,) = native_rows(southbound, _OFFLINE)
+        unchecked = [
+            row for row in monitors if CheckedBackend(row["logical_port"], row["ip"], row["port"]) not in failed
+        ]
+        if not unchecked:
+            return
+        southbound.transact([{**_FORGET, "where": [["_uuid", "==", ["uuid", row["_uuid"]]]]} for row in unchecked])
+    with closing(connect("OVN_Northbound")) as northbound:
+        wait_for_statuses(northbound, "sb", lambda: connect("OVN_Southbound"))
 
 
 def wait_for_statuses(northbound: Client, level: str, southbound: Callable[[], Client]) -> None:

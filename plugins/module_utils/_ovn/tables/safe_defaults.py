@@ -59,6 +59,7 @@ OF_NETWORKS = {
     "rdnss": Safe(ALL, "The same as dnssl. It takes only one server."),
     "neighbor_responder": Safe((22, 6), "Earlier releases lack it. Only for addresses outside the uplink's subnet."),
     "ct_flush": Safe((23, 3), "Earlier releases lack it. Only for UDP, whose flows never end by themselves."),
+    "external_port_range": Safe((24, 3), "Only the updates of these releases need it (342eb7fec)."),
     "ovn-owned": Safe((24, 3), "Earlier releases lack it, and no branch has a later fix."),
     "health checks for IPv4": Safe(
         ALL,

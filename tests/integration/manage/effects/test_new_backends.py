@@ -19,9 +19,6 @@ from threading import Event
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects.offline_backends import wait_for_backends
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.unchecked_backends import (
-    use_unchecked_backends,
-)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.ports import check_backends_have_started
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
@@ -109,11 +106,13 @@ def _new_site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Site
     site.stop()
 
 
-def test_copy_uses_unchecked_backends(new_site: Site) -> None:
-    assert not is_reachable(new_site, "simulation")
-    remotes = {new_site.nb.database: new_site.nb.remotes, new_site.sb.database: new_site.sb.remotes}
-    use_unchecked_backends(lambda database: Client(database, remotes[database], timeout=TIMEOUT))
+def test_simulation_uses_backends_that_have_never_started(new_site: Site) -> None:
     assert is_reachable(new_site, "simulation")
+
+
+def test_simulation_of_failed_backends(new_site: Site) -> None:
+    set_offline(new_site, chassis_name=STANDBY)
+    assert not is_reachable(new_site, "simulation")
 
 
 def test_simulation_without_a_site(monkeypatch: pytest.MonkeyPatch) -> None:

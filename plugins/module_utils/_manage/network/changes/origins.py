@@ -33,6 +33,7 @@ _ROUTER_OPTIONS = ("mac_binding_age_threshold", "always_learn_from_arp_request",
 _ANY_LINK = (*of_any(Topic.SUBNET, EXISTS, "isolated", "physical"), *of_any(Topic.UPLINK, EXISTS))
 _RATE_LIMITS = REFUSALS + of_any(Topic.UNMATCHED, "action", "log")
 _SNAT_OF_ROUTED = of_any(Topic.WORKLOAD, "floating_ip") + of_any(Topic.PEER, EXISTS)
+_PORTS_OF_ROUTER = of_any(Topic.WORKLOAD, "forward") + of_any(Topic.BALANCER, "address", "port", "protocol")
 _PUBLIC_ADDRESSES = (
     of_any(Topic.WORKLOAD, "floating_ip") + of_any(Topic.BALANCER, "address") + of_any(Topic.UPLINK, "address")
 )
@@ -261,7 +262,9 @@ class RowOrigins:
             return None
         if row.values["allowed_ext_ips"]:
             causes += _SNAT_OF_ROUTED
-        return RowOrigin(causes + _uplink("address"), {**cells, "allowed_ext_ips": causes})
+        causes += _PORTS_OF_ROUTER
+        cells.update(allowed_ext_ips=causes, external_port_range=causes)
+        return RowOrigin(causes + _uplink("address"), cells)
 
     def _is_of_uplink(self, address: str) -> bool:
         uplink = self._records.uplinks.get("")

@@ -14,6 +14,7 @@ from collections.abc import Iterator, Mapping
 from itertools import chain, product
 
 from ...._base.diagnostic import Diagnostic
+from ...._ovn.tables.releases import Version
 from ...security_groups.security_groups import traffic_of
 from ..allocation.allocate import Allocation
 from ..allocation.peer_sides import PeerLink
@@ -23,6 +24,7 @@ from ..definition.values import PROTOCOLS
 from ..generate.excepted_listeners import leaking_ports
 from ..generate.listeners import EgressRule, Listener, Senders, own_listeners, peer_listeners, senders_of
 from ..generate.rule_addresses import RuleAddresses
+from ..generate.snat_ports import FEWEST_PORTS, free_ports, listeners_at_risk
 from .unusable import Usability
 
 
@@ -53,6 +55,21 @@ def listener_warnings(
         if listener.key not in explained and warned.isdisjoint(_ingress_rules(network, balancer)):
             warnings += usability.listener_warnings(balancer, listener)
     return warnings + unusable_rules
+
+
+def crowded_port_warnings(network: DesiredNetwork, release: Version) -> Iterator[Diagnostic]:
+    """Warn if the listeners at the router's address leave no wide range of ports for outgoing connections."""
+    for version in network.uplink.cidrs if network.uplink else ():
+        listeners = listeners_at_risk(network, version, release)
+        if listeners and not free_ports(listeners):
+            yield Diagnostic(
+                "snat_ports_taken",
+                "uplink.address",
+                f"forwards and load balancers leave fewer than {FEWEST_PORTS:,} consecutive ports, so an outgoing "
+                "connection can get one of their ports and lose its replies",
+                "choose ports that are closer together, or use floating IPs",
+            )
+            return
 
 
 def _advice(network: DesiredNetwork, allocation: Allocation, listeners: list[Listener]) -> dict[str, list[Diagnostic]]:

@@ -37,6 +37,7 @@ from .peers import add_peers
 from .port_groups import add_filters
 from .rate_limits import add_rate_limits
 from .router_policies import add_anti_spoofing, floating_addresses, policies
+from .snat_ports import free_ports, listeners_at_risk
 
 _ROUTER_OPTIONS = {
     "mac_binding_age_threshold": "300",
@@ -349,12 +350,15 @@ def _snat(
     """
     version = version_of_text(router_address)
     sides = [link.other_side for link in site.links.values()]
+    ports = free_ports(listeners_at_risk(network, version, site.release))
     address_sets = {}
     for subnet in network.subnets.values():
         if subnet.outside.get(version, "none") == "none":
             continue
         cidr = subnet.cidrs[version].text
         rule = {"type": "snat", "external_ip": router_address, "logical_ip": cidr}
+        if ports:
+            rule["external_port_range"] = ports
         if subnet.outside[version] == "nat":
             yield rows.of(subnet.key, rule)
         elif network.peers:
