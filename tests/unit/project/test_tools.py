@@ -73,7 +73,7 @@ def _requirements(path: Path) -> Iterator[Requirement]:
 
 
 @pytest.mark.parametrize("python", ["3.11", "3.12", "3.13", "3.14"])
-@pytest.mark.parametrize("name", ["main", "oldest", "analyzer", "rulebook", "collections"])
+@pytest.mark.parametrize("name", ["main", "oldest", "libraries", "analyzer", "rulebook", "collections"])
 def test_lock_meets_the_requirements(name: str, python: str) -> None:
     lock = ROOT / f"tests/requirements/{name}.txt"
     assert "://" not in lock.read_text()

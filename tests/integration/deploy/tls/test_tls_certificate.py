@@ -10,6 +10,7 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
+from importlib.metadata import version
 from pathlib import Path
 from typing import Any
 
@@ -22,6 +23,8 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT, prog
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority, Identity
+
+LIMITS_NAMES = int(version("cryptography").partition(".")[0]) >= 43  # older releases sign any length
 
 
 @pytest.fixture(name="issuer")
@@ -198,7 +201,7 @@ def test_northbound_refuses_chassis(directory: Path, issuer: dict[str, str]) -> 
     ("wrong", "words"),
     [
         ({"public_key": "-----BEGIN CERTIFICATE REQUEST-----"}, "public_key is not a valid public key in PEM format"),
-        ({"common_name": "h" * 65}, "common_name, organization or days is not valid"),
+        *[({"common_name": "h" * 65}, "common_name, organization or days is not valid")] * LIMITS_NAMES,
         ({"days": 10**9}, "common_name, organization or days is not valid"),
         ({"subject_alt_names": ["h1"]}, "subject_alt_names: 'h1' is not valid. Write DNS:NAME"),
         ({"subject_alt_names": ["IP:192.0.2.300"]}, "subject_alt_names: 'IP:192.0.2.300' is not valid"),
