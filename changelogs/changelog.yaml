@@ -343,17 +343,16 @@ releases:
         namespace: ''
     objects:
       role:
-        - description: Announce the addresses of OVN by BGP
+        - description: Announce OVN addresses over BGP
           name: ovn_bgp
           namespace: null
         - description: Deploy or remove an OVN chassis
           name: ovn_controller
           namespace: null
-        - description: OVN's Northbound and Southbound databases
+        - description: Run the Northbound and Southbound databases
           name: ovn_databases
           namespace: null
-        - description: Open the ports of OVN's daemons, and keep chassis away from
-            the databases
+        - description: Open OVN's ports and restrict database access
           name: ovn_firewall
           namespace: null
         - description: Connect the networks of several sites
@@ -362,19 +361,19 @@ releases:
         - description: Prepare a chassis to encrypt its tunnels
           name: ovn_ipsec
           namespace: null
-        - description: OVN as the pod network of a Kubernetes cluster
+        - description: Use OVN as a Kubernetes pod network
           name: ovn_kubernetes
           namespace: null
-        - description: Prometheus metrics for OVN daemons
+        - description: Export Prometheus metrics for OVN daemons
           name: ovn_metrics
           namespace: null
-        - description: The daemon ovn\-northd
+        - description: Run the ovn-northd daemon
           name: ovn_northd
           namespace: null
-        - description: Issue the certificates of OVN daemons
+        - description: Issue TLS certificates for OVN daemons
           name: ovn_pki
           namespace: null
-        - description: Southbound relay
+        - description: Run Southbound relays
           name: ovn_relay
           namespace: null
         - description: Run a scratch site for trials and tests, without root

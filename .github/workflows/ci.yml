@@ -43,4 +43,6 @@ jobs:
             3.13
       - run: tools/bootstrap ci
       - run: tools/env tools/sanity ${{ matrix.ansible-core }}
-      - run: tools/env sh -c 'OVN_ANSIBLE_CORES=$OVN_CACHE/venv-${{ matrix.ansible-core }} pytest tests/integration/task/test_ansible_internals.py'
+      - run: |
+          # shellcheck disable=SC2016 # tools/env sets the variable
+          tools/env sh -c 'OVN_ANSIBLE_CORES=$OVN_CACHE/venv-${{ matrix.ansible-core }} pytest tests/integration/task/test_ansible_internals.py'

@@ -3,6 +3,6 @@ security_fixes:
   - >-
     apply playbook - a port group that moves to another owner keeps its row, so that its ACLs keep filtering on OVN 25.09 and 26.03. The ``health``
     playbook, and tasks with ``wait``, report a group whose members the Southbound lacks.
-minor_changes:
-  - apply and drift playbooks - read each row once for all documents, and send no guards for rows that the same transaction inserts.
-  - network and health - warn when an uplink has nearly more routers than OVN can serve.
+bugfixes:
+  - network - from OVN 24.03, SNAT avoids the ports of forwards and of load balancers at the router's address, which took the replies to outgoing connections.
+  - reachability and apply playbook - on OVN 26.09, a backend that has never started no longer fails a test by simulation.

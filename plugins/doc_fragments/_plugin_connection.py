@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Connection options of plugins that run on the controller. Private to the northbound.ovn collection."""
+"""Connection options of plugins that run on the control node. Private to the northbound.ovn collection."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ class ModuleDocFragment:
 
     DOCUMENTATION = r"""
 requirements:
-  - ovs (the Python library of Open vSwitch, on the controller)
+  - ovs (the Python library of Open vSwitch, on the control node)
 options:
   private_key:
     description: Path of the PEM file with the private key. Required, with O(certificate) and O(ca_cert), if a remote

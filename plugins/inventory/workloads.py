@@ -96,7 +96,7 @@ keyed_groups:
   - key: ovn_port.port_groups
     prefix: group
 compose:
-  ansible_host: ovn_port.ips[0] # if the controller reaches the logical network
+  ansible_host: ovn_port.ips[0] # if the control node reaches the logical network
 
 # The workloads of one network, in groups such as shop_web. Ansible logs in from the workload admin, which exists only
 # for this.

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Announces the addresses of OVN by BGP
+  description: Announce OVN addresses over BGP
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

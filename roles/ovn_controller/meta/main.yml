@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Deploy an OVN chassis with Open vSwitch and ovn-controller
+  description: Deploy or remove an OVN chassis
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Run an OVN daemon in a systemd unit (used by the other roles)
+  description: "Internal: Run an OVN daemon in a systemd unit"
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

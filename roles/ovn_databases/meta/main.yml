@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: OVN's Northbound and Southbound databases, standalone or as Raft clusters
+  description: Run the Northbound and Southbound databases
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Opens the ports of OVN in firewalld and ufw, or shows which are closed
+  description: Open OVN's ports and restrict database access
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: OVN Interconnection, which connects the networks of several sites
+  description: Connect the networks of several sites
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Prepares chassis to encrypt their tunnels with IPsec
+  description: Prepare a chassis to encrypt its tunnels
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

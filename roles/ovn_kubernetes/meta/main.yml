@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Makes OVN the pod network of a small Kubernetes cluster
+  description: Use OVN as a Kubernetes pod network
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

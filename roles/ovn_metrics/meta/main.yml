@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Prometheus metrics for OVN daemons
+  description: Export Prometheus metrics for OVN daemons
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -2,7 +2,7 @@
 # Other roles depend on this one, for its variables and for the facts that it gathers.
 galaxy_info:
   author: The northbound.ovn authors
-  description: Names in each distribution, and connections to the databases (used by the other roles)
+  description: "Internal: Provide names and facts"
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: The daemon ovn-northd, active on one central host and standby on the others
+  description: Run the ovn-northd daemon
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Installs the packages of the other roles; not for use in playbooks
+  description: "Internal: Install packages"
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Issue or check the TLS certificates of OVN daemons
+  description: Issue TLS certificates for OVN daemons
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Southbound relays, to which the chassis of a large deployment connect
+  description: Run Southbound relays
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

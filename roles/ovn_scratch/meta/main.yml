@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: OVN databases and ovn-northd for trials and tests, without root
+  description: Run a scratch site for trials and tests, without root
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:

@@ -1,7 +1,7 @@
 ---
 galaxy_info:
   author: The northbound.ovn authors
-  description: Connects a hardware VTEP gateway to OVN
+  description: Connect a hardware VTEP gateway
   license: GPL-3.0-or-later
   min_ansible_version: "2.16"
   platforms:
