@@ -26,10 +26,8 @@
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
     - name: Find the owners that change
-      northbound.ovn.repository_step:
-        step: compare
-        owners: "{{ owners }}"
-        documents: "{{ dict(owners | zip(documents | map(attribute='document') | map('to_json'))) }}"
+      northbound.ovn.topology_owner_info:
+        documents: "{{ documents }}"
         sb_remotes: "{{ ovn_southbound.remotes | default(omit) }}"
         managed_elsewhere: "{{ ovn_managed_elsewhere | default(omit) }}"
       register: compared
@@ -43,8 +41,7 @@
         exact: true
         managed_elsewhere: "{{ ovn_managed_elsewhere | default(omit) }}"
       vars:
-        unchanged: "{{ compared.outcome.plans | rejectattr('changed') | map(attribute='owner') | list }}"
-        changing: "{{ documents | rejectattr('owner', 'in', unchanged) | list }}"
+        changing: "{{ documents | selectattr('owner', 'in', compared.changing) | list }}"
       loop: "{{ changing }}"
       loop_control: {index_var: index, label: "{{ item.owner }}"}
       register: previews

@@ -30,9 +30,10 @@ options:
     description:
       - V(review) plans the changes and tests them in a sandbox. V(compare) plans them, and lists the rules of others.
       - V(write) writes them, tests the site, and rolls back after a failure. In check mode, it only reviews.
+      - V(roll_back) restores the state before O(written), for a play that runs its own test after V(write).
       - V(find_backups) looks for the backups of the owners' last changes.
     type: str
-    choices: [review, compare, write, find_backups]
+    choices: [review, compare, write, roll_back, find_backups]
     required: true
   owners:
     description: The owners, in the order to plan them.
@@ -65,6 +66,9 @@ options:
     type: list
     elements: str
     default: []
+  written:
+    description: For O(step=roll_back), the RV(outcome) of V(write).
+    type: dict
   unaffected:
     description: For O(step=write), the positions of the expectations that the review has only simulated.
     type: list
@@ -94,8 +98,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 outcome:
-  description: The facts from which M(northbound.ovn.repository) builds its answer. With O(step=compare), C(plans)
-    has an entry with C(owner) and C(changed) for each valid document.
+  description: The facts from which M(northbound.ovn.repository) builds its answer.
   returned: success
   type: dict
 diagnostics:
@@ -137,10 +140,11 @@ def write(task: RepositoryTask) -> dict[str, Any]:
 
     if task.module.check_mode:
         return review(task)
-    return SiteChange(task).run()
+    change = SiteChange(task)
+    return change.run() if task.params["step"] == "write" else change.roll_back()
 
 
-STEPS = {"review": review, "compare": compare, "write": write, "find_backups": find_backups}
+STEPS = {"review": review, "compare": compare, "write": write, "roll_back": write, "find_backups": find_backups}
 
 
 def main() -> None:
@@ -158,6 +162,7 @@ def main() -> None:
             "digests": NAMES,
             "test": {"type": "dict"},
             "ports": NAMES,
+            "written": {"type": "dict"},
             "unaffected": {**NAMES, "elements": "int"},
             "sources": {"type": "dict", "default": {}},
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],

@@ -15,6 +15,7 @@ description:
     belong to that owner. Comparing the owner's document with the database does not reveal these rules.
   - Also returns the repository that the C(apply) playbook has recorded for each owner. The C(drift) playbook uses both
     results.
+  - With O(documents), it also tells which owners they would change.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -24,6 +25,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection
   - northbound.ovn._warnings
   - northbound.ovn._connection.nb
+  - northbound.ovn._connection.sb_remotes
 options:
   owners:
     description: The owners or networks whose foreign rules to return.
@@ -34,6 +36,15 @@ options:
     description: Columns of the owners' rows to which others may add rules, such as V(Logical_Switch.acls).
     type: list
     elements: str
+  documents:
+    description: Documents to compare with the Northbound, in this order and as with
+      O(northbound.ovn.topology#module:exact).
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      owner: {description: Owner of the document., type: str, required: true}
+      document: {description: A topology document or a network definition., type: dict, required: true}
 seealso:
   - module: northbound.ovn.topology
   - module: northbound.ovn.network
@@ -92,6 +103,12 @@ foreign_rules:
       description: The owner of the rule; V(null) if it has none.
       returned: success
       type: str
+changing:
+  description: The owners in O(documents) whose rows would change.
+  returned: success
+  type: list
+  elements: str
+  sample: [shop]
 repositories:
   description: The repository of each owner for which the Northbound records one. See
     O(northbound.ovn.topology#module:repository).
@@ -104,14 +121,38 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 
 quick_start()
 
+from collections.abc import Iterator
 from contextlib import closing
+from functools import partial
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.staged import StagedClient
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.checks.foreign_rules import foreign_rules
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.journal import Journal
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.managed_elsewhere import places
-from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, OWNER_SPEC, northbound, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import CopyChange
+from ansible_collections.northbound.ovn.plugins.module_utils._task.manage_network import chassis_of_site
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
+    NB_SPEC,
+    OWNER_SPEC,
+    SB_REMOTES_SPEC,
+    northbound,
+    start,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+
+DOCUMENT = {"owner": {"type": "str", "required": True}, "document": {"type": "dict", "required": True}}
+
+
+def changing_owners(client: Client, params: dict[str, Any]) -> Iterator[str]:
+    """Plan each document after the earlier ones."""
+    staged = StagedClient(client)
+    for entry in params["documents"]:
+        options = {**params, "owner": entry["owner"], "exact": True, "prune": True}
+        change = CopyChange(f"the document of {entry['owner']}", entry["document"], options)
+        if change.apply(staged, partial(chassis_of_site, params)):
+            yield entry["owner"]
 
 
 def main() -> None:
@@ -119,8 +160,10 @@ def main() -> None:
     module = start(
         {
             **NB_SPEC,
+            **SB_REMOTES_SPEC,
             "owners": {"type": "list", "elements": "str", "default": []},
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
+            "documents": {"type": "list", "elements": "dict", "default": [], "options": DOCUMENT},
         }
     )
     params = module.params
@@ -132,6 +175,7 @@ def main() -> None:
             return {
                 "changed": False,
                 "foreign_rules": [rule._asdict() for rule in rules],
+                "changing": list(changing_owners(client, params)),
                 "repositories": Journal(client).repositories(),
             }
 

@@ -90,7 +90,7 @@ def compare_copies(
 
 
 def _before_and_after(
-    daemons: Daemons, paths: dict[str, str], southbound_schema: str, northbound: str, apply: Callable[[Client], None]
+    daemons: Daemons, paths: dict[str, str], southbound_schema: str, northbound: str, apply: Callable[[Client], object]
 ) -> list[CompiledSite]:
     """Return the site of a Northbound file before and after a change, if possible with only what this concerns."""
     sites = [_start_site(daemons, paths, southbound_schema, northbound, name) for name in ("before", "after")]

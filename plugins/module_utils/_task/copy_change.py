@@ -72,8 +72,8 @@ class CopyChange:
         """The name of the network, if it is a short form."""
         return self._network.name if self._network else None
 
-    def apply(self, client: Client, chassis: ReadChassis) -> None:
-        """Write the rows.
+    def apply(self, client: Client, chassis: ReadChassis) -> bool:
+        """Write the rows, and return whether any has changed.
 
         :param chassis: returns those of the site, from which a short form takes its gateways and its MTU; `None` if
             there is no site.
@@ -81,9 +81,9 @@ class CopyChange:
         if self._network:
             of_site = chassis(self._network)
             with self._named():
-                apply_network(client, self._network, of_site, Guards(limit="100%", elsewhere=self._elsewhere))
-        else:
-            apply_topology(client, self._rows, self._ownership)
+                guards = Guards(limit="100%", elsewhere=self._elsewhere)
+                return bool(apply_network(client, self._network, of_site, guards).outcome.changes)
+        return bool(apply_topology(client, self._rows, self._ownership).changes)
 
     @contextmanager
     def _named(self) -> Iterator[None]:

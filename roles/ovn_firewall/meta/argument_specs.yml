@@ -16,8 +16,9 @@ argument_specs:
             address.
           - V(unlisted) also blocks all other hosts, unless they are in a group that needs the port, in O(ovn_firewall_clients) or in O(ovn_firewall_sites).
           - V(nobody) removes the deny rules.
-          - The default is V(chassis), or V(unlisted) with C(ovn_production).
+          - With C(ovn_production), the default is V(unlisted).
         type: str
+        default: chassis
         choices: [chassis, unlisted, nobody]
       ovn_firewall_chassis:
         description:

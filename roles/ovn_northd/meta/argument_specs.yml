@@ -47,8 +47,9 @@ argument_specs:
             or enabled.
           - The variable has no effect on hosts in the C(ovn_chassis) group, where both programs are already installed. V(false) does not uninstall the
             programs.
-          - The default is V(false), or V(true) with C(ovn_production).
+          - With C(ovn_production), the default is V(true).
         type: bool
+        default: false
       # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
       ovn_production: {type: bool, description: "Whether to use the production settings as defaults."}
       ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS. Defaults to V(true)."}

@@ -73,8 +73,9 @@ argument_specs:
         description:
           - Whether every central host keeps a copy of the CA, including its key.
           - The role signs with a copy while O(ovn_pki_ca_host) is unreachable or has lost the CA.
-          - The default is V(false), or V(true) with C(ovn_production).
+          - With C(ovn_production), the default is V(true).
         type: bool
+        default: false
       ovn_pki_import_ca_cert:
         description:
           - Path to an existing CA certificate on O(ovn_pki_ca_host). The role imports this CA instead of creating one, so that existing certificates remain

@@ -112,6 +112,19 @@ def test_shared_rows(nb: Ovsdb, sb: Ovsdb, directory: Path, monkeypatch: pytest.
     assert sum("other-" in str(plan["advice"]) for plan in plans) >= 1
 
 
+def test_owners_that_would_change(nb: Ovsdb, sb: Ovsdb, directory: Path) -> None:
+    add_site(sb)
+    runs = RepositoryRuns(nb, sb, directory)
+    runs.commit(*map(network, range(len(TEAMS))))
+    runs.apply()
+    runs.documents["t4"]["workloads"]["t4-db"] = {}
+    runs.documents["tables"] = {"address_sets": [{"name": "partners"}]}
+    documents = [{"owner": owner, "document": document} for owner, document in runs.documents.items()]
+    stamp = nb.stamp()
+    result = run_module("topology_owner_info", {**Networks(nb, sb).remotes, "documents": documents})
+    assert (result["changing"], nb.stamp()) == (["t4", "tables"], stamp)
+
+
 def allowed(sender: Any, to: Result) -> Result:
     return {"from": sender, "to": to, "protocol": "tcp", "destination_ports": [80], "expect": "allow"}
 

@@ -137,6 +137,19 @@ def test_undo_removes_a_new_peer_of_a_routed_network(runs: RepositoryRuns, site:
     runs.drift()
 
 
+def test_later_step_rolls_back(runs: RepositoryRuns, site: Networks) -> None:
+    runs.commit(network("blue"))
+    runs.apply()
+    before = rows(site)
+    runs.commit(network("blue", db={}))
+    run = runs.site(["blue"])
+    written = run.write(run.plan("review", diff=False), wait="none", backup=True)["outcome"]
+    assert rows(site) != before
+    options = {"owners": ["blue"], "documents": run.documents, "written": written, "wait": "none"}
+    assert run_module("repository_step", {**runs.options, **options, "step": "roll_back"})["changed"]
+    assert rows(site) == before
+
+
 def test_check_mode_writes_nothing(runs: RepositoryRuns, site: Networks) -> None:
     options = {"step": "write", "owners": ["blue"], "documents": {"blue": json.dumps(network("blue"))}}
     assert run_module("repository_step", {**runs.options, **options}, check=True)["outcome"]["plans"][0]["changed"]

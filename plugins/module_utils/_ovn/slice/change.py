@@ -68,7 +68,7 @@ def concerned_islands(before: SiteOutline, after: SiteOutline, changed: Uuids) -
     """
     if _shared_settings(before) != _shared_settings(after):
         raise NoSlice
-    datapaths = set()
+    datapaths: set[str] = set()
     for outline in (before, after):
         for island in _with_dependents(outline, changed):
             datapaths.update(row.uuid for row in island.datapaths)

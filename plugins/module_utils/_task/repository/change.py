@@ -66,6 +66,13 @@ class SiteChange:
             self._roll_back(self._result["changes"])
         return {**self._result, "changed": bool(plan.changing), "confirmed": self._is_confirmed}
 
+    def roll_back(self) -> dict[str, Any]:
+        """Roll back the change of an earlier step."""
+        self._result = dict(self._params["written"])
+        self._is_confirmed = True
+        self._roll_back(self._result["changes"])
+        return {**self._result, "changed": bool(self._result["rollback"]["restored"])}
+
     def _works(self, plan: RepositoryPlan, bound: list[str]) -> bool:
         try:
             self._wait_for_effect(plan)
