@@ -6,8 +6,8 @@
 The Southbound then rejects its transaction, and so every change of any network.
 
 A router with dynamic routing announces its addresses for several reasons. Before OVN 25.03.2 and in 25.09.0, ovn-northd
-writes an address once for each reason. All releases write an address twice that one port has twice, and a next hop that
-is monitored for two routes.
+writes an address once for each reason. Before 26.09, it writes an address twice that one port has twice. All releases
+do so with a next hop that is monitored for two routes.
 """
 
 from __future__ import annotations
@@ -88,7 +88,8 @@ def equal_routes(view: View, with_hosts: bool = True) -> set[str]:
         for router in view.all(_ROUTER):
             texts.update(_next_hops_monitored_twice(router))
     version = parse_version(northd_version(settings) or release(schema.name, schema.version))
-    texts.update(_announced_twice(view, dynamic_routers, with_hosts, ROUTE_FOR_EACH_REASON.affects(version)))
+    if version < (26, 9):
+        texts.update(_announced_twice(view, dynamic_routers, with_hosts, ROUTE_FOR_EACH_REASON.affects(version)))
     return texts
 
 

@@ -194,7 +194,7 @@ def test_exits(site: Site) -> None:
         "lb-del far",
         "lsp-add public mail",
         'lsp-set-addresses mail "02:00:00:00:02:01 192.0.2.50"',
-        "set Logical_Switch_Port public-net tag=7",
+        "set Logical_Switch_Port public-net tag=7 tag_request=7",
     )
     site.plug("hv2", "mail")
     site.until("mail", "up", True)
@@ -203,7 +203,7 @@ def test_exits(site: Site) -> None:
     place |= {"router": None, "router_address": None}
     assert leaves == {**place, "chassis": "hv2", "bridge": None, "vlan": 7, "next_hop": own, "source": "192.0.2.50"}
     site.chassis["hv2"].ovs.ctl("del-port", "mail")
-    nbctl(site, "lsp-del mail", "clear Logical_Switch_Port public-net tag")
+    nbctl(site, "lsp-del mail", "clear Logical_Switch_Port public-net tag tag_request")
     site.settle("hv")
 
 

@@ -107,7 +107,7 @@ def test_predictions(directory: Path, release: str) -> None:
                 )
             )
             assert settled(attempts=10**6), "it can fail more often before it reads that the rows are gone"
-        assert 2 < stopped < len(CASES) - 5
+        assert (2 if release < "26.09" else 0) < stopped < len(CASES) - 5
     finally:
         client.close()
         site.stop()
@@ -121,6 +121,9 @@ def test_refused_and_stored(bench: Bench) -> None:
         options = {"dynamic-routing": "true", "dynamic-routing-redistribute": "connected-as-host"}
         bench.db.ctl(*shlex.split(f"{ROUTER} -- lsp-add lan vm"))
         bench.module("logical_router", {"name": "edge", "options": options})
+        if bench.has("26.09"):  # its ovn-northd writes the address once
+            assert bench.module("logical_switch_port", {"name": "vm", "addresses": list(host)})["changed"]
+            return
         bench.refused(
             "logical_switch_port",
             {"name": "vm", "addresses": list(host)},

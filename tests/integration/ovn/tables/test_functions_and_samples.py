@@ -57,6 +57,10 @@ def _do(directory: Path) -> Iterator[Tasks]:
 
 
 def test_traffic_goes_through_the_function(do: Tasks) -> None:
+    do.site.add("hv1")
+    for port in ("fw-in", "fw-out"):  # since 26.09, a function needs bound ports
+        do.site.plug("hv1", port)
+        do.site.until(port, "up", True)
     do("acl", **ACL, network_function_group="fws")
     active = do.site.nb.row("Network_Function_Group")["network_function_active"]
     assert active == do.site.nb.row("Network_Function")["_uuid"]

@@ -353,7 +353,7 @@ def test_dead_neighbors(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Non
                 "op": "update",
                 "table": "Service_Monitor",
                 "where": [["_uuid", "==", monitor["_uuid"]]],
-                "row": {"status": "offline"},
+                "row": {"status": "offline", "chassis_name": "hv1"},
             }
         )
         site.settle()
