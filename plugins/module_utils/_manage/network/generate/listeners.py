@@ -105,6 +105,8 @@ class EgressRule:
         """Return the ports that the rule names at the listener's own address."""
         if not self.named.has(listener.address):
             return set()
+        if self.rule.is_refusal and listener.workloads and not listener.backends - self._excepted:
+            return set()  # a deny rule leaves a listener open if it excepts all backends
         return {port for port in listener.ports if self.traffic.covers(listener.protocol, port)}
 
     def ports_by_backends(self, listener: Listener) -> set[int]:
