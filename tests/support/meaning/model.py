@@ -273,7 +273,8 @@ class Site:
         destination = connection.destination
         version = destination.version
         if is_balanced:
-            return _source_on_uplink(receiver, receiver.own[version]) is not None
+            has_exit = _source_on_uplink(receiver, receiver.own[version]) is not None
+            return has_exit or _is_also_public(receiver, connection)
         is_hidden = self._translates_replies and destination == receiver.own[version] and version in receiver.floating
         if is_hidden and connection.service.protocol == "icmp":
             raise NotStated("ping accepts a reply from another address")
@@ -391,6 +392,17 @@ def _source_on_uplink(sender: Workload, source: Address) -> Address | None:
     if source == sender.own[version] and version in sender.floating:
         return sender.floating[version]
     return {"nat": sender.network.router.get(version), "routed": source, "none": None}[sender.subnet.outside[version]]
+
+
+def _is_also_public(backend: Workload, connection: Connection) -> bool:
+    """Whether a public listener leads to the same port of a backend as the load balancer of a connection."""
+    listeners = backend.network.listeners
+    port = listeners[connection.destination, connection.service].backend_port
+    for (address, service), other in listeners.items():
+        is_alike = (address.version, service.protocol) == (connection.destination.version, connection.service.protocol)
+        if is_alike and not other.subnet and backend in other.backends and other.backend_port == port:
+            return True
+    return False
 
 
 def _source_at_floating_ips(sender: Workload, source: Address) -> Address | None:
