@@ -9,6 +9,7 @@ minor_changes:
   - network - The task warns about an address with host bits in a rule, a shared address that a workload already has, and a floating IP in a routed subnet.
   - network - The task warns if a workload without port security in a physical subnet makes OVN reject the packets of its neighbors.
 bugfixes:
+  - network - A network with both drop and reject rules no longer crashes ``ovn-controller`` 23.03.
   - network - Workloads behind SNAT reach a floating IP on the gateway chassis, even if the network has a forward or a load balancer at the router's address.
   - network - Workloads behind SNAT still reach a floating IP after its workload has connected to itself through the router's address. Such a connection now
     comes from the subnet's gateway address, so one that is open ends with the first run.

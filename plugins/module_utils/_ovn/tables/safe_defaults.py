@@ -69,6 +69,9 @@ OF_NETWORKS = {
     "apply-after-lb": Safe(
         ALL, "It breaks hairpins before 22.03.3 (af4dfa722), and drops related ICMP errors in 22.03 (6d0104e33)."
     ),
+    "a reject meter beside drop rules": Safe(
+        (25, 3), "ovn-controller 23.03.1 aborts if it merges the flows of an ACL with a meter and of one without."
+    ),
     "DNS records without a guard": Safe(
         (25, 3), "Earlier releases let UDP packets from port 53 pass ingress rules (CVE-2025-0650, 474bdfcad)."
     ),

@@ -25,9 +25,11 @@ from ansible_collections.northbound.ovn.tests.support.network_databases import (
     add_site,
     shop,
 )
+from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import schema_of
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
 from ansible_collections.northbound.ovn.tests.support.traffic import guest_lab
 from ansible_collections.northbound.ovn.tests.support.traffic.guests import SYSTEMS, Guest, System
@@ -190,3 +192,32 @@ def test_next_run_corrects_an_earlier_network(lab: guest_lab.Lab) -> None:
     assert "domain_search" not in str(lab.site.nb.rows("DHCP_Options"))
     assert not routers_that_health_names(lab)
     assert not lab.apply(earlier_shop())["changed"]
+
+
+@pytest.mark.slow
+@pytest.mark.also_on_sid
+def test_chassis_survives_drop_and_reject_rules(directory: Path) -> None:
+    """Each rule has several ports and several addresses, so their flows merge."""
+    rules = [
+        {"direction": "egress", "action": "reject", "to": ["198.51.100.1", "198.51.100.9"]},
+        {"direction": "egress", "action": "drop", "to": ["203.0.113.1", "203.0.113.9"]},
+    ]
+    network = {
+        "name": "mixed",
+        "subnets": {"main": {"cidr": "10.1.0.0/24", "groups": ["all"]}},
+        "workloads": {"one": {}, "two": {}},
+        "security_groups": {"all": rules},
+    }
+    for release, suite in suites().items():
+        (directory / suite).mkdir()
+        with ExitStack() as stack:
+            site = Site(directory / suite, release)
+            stack.callback(site.stop)
+            chassis = site.add("hv1", suite)
+            run_module("network", {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, **network}, warnings=True)
+            for port in network["workloads"]:
+                site.plug("hv1", port)
+                site.until(port, "up", True)
+            site.settle("hv")
+            assert chassis.controller.code is None
+            assert bool(site.nb.rows("Copp")) is (release >= "25.03")

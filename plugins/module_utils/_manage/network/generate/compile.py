@@ -103,7 +103,7 @@ def compile_network(network: DesiredNetwork, allocation: Allocation, site: SiteF
             rows.mark_validated(dns["records"])
     add_peers(rows, network, allocation, site.links, router, only_safe(_DNS_OPTIONS, site.release))
     add_filters(rows, network, allocation, site.release)
-    add_rate_limits(rows, network)
+    add_rate_limits(rows, network, site.release)
     rows.merge(network.document)
     if network.uplink:
         add_anti_spoofing(router, network.names.uplink_router_port, site.foreign)

@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from ...._ovn.match.acl_terms import STOPS
 from ...._ovn.tables.forms import BOOLEANS
+from ...._ovn.tables.releases import Version
+from ...._ovn.tables.safe_defaults import is_safe
 from ...security_groups.text import Row
 from ..definition.model import DesiredNetwork
 from .acls import unmatched_name
@@ -15,7 +17,7 @@ from .document import SourcedDocument
 REJECTS = 1000  # in a second, on each chassis; further packets are dropped
 
 
-def add_rate_limits(rows: SourcedDocument, network: DesiredNetwork) -> None:
+def add_rate_limits(rows: SourcedDocument, network: DesiredNetwork, release: Version) -> None:
     """Add the meters for the ACLs that drop, reject or audit. Call it before the rows of `document` are merged."""
     audit = unmatched_name(network)
     limited: list[Row] = []
@@ -28,7 +30,9 @@ def add_rate_limits(rows: SourcedDocument, network: DesiredNetwork) -> None:
         rows.add("meters", "unmatched", {**_meter(name, network.unmatched.rate), "fair": True})
         for acl in logging:
             acl["meter"] = name
-    if any(acl["action"] == "reject" for acl in limited):
+    rejecting = {_level(acl) for acl in limited if acl["action"] == "reject"}
+    is_mixed = any(acl["action"] != "reject" and _level(acl) in rejecting for acl in limited)
+    if rejecting and (not is_mixed or is_safe("a reject meter beside drop rules", release)):
         name = network.names.reject_meter
         rows.add("meters", "security_groups", _meter(name, REJECTS))
         rows.add("copps", "security_groups", {"name": name, "meters": {"reject": name}})
@@ -36,6 +40,11 @@ def add_rate_limits(rows: SourcedDocument, network: DesiredNetwork) -> None:
         for switch in rows.document.get("logical_switches", ()):
             if switch["name"] in subnets:
                 switch["copp"] = name
+
+
+def _level(acl: Row) -> tuple[str, int, bool]:
+    """Return what is equal for ACLs whose flows can merge."""
+    return acl["direction"], acl["priority"], acl.get("apply_after_lb", False)
 
 
 def _meter(name: str, rate: int) -> Row:
