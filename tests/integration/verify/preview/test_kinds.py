@@ -55,7 +55,9 @@ def with_copies(definition: Result, chance: random.Random) -> Result:
     for name in chance.sample(sorted(workloads), 2):
         given = workloads[name]
         groups = [group for group in given["groups"] if group not in backends]
-        copied = {"subnet": given["subnet"], "groups": groups, "port_security": chance.random() < 0.8}
+        is_of_backends = not backends.isdisjoint(definition["subnets"][given["subnet"]].get("groups", ()))
+        subnet = "s1" if is_of_backends else given["subnet"]  # only s0 has groups
+        copied = {"subnet": subnet, "groups": groups, "port_security": chance.random() < 0.8}
         workloads.update({f"{name}-{number}": dict(copied) for number in range(5)})
     return {**definition, "workloads": workloads}
 
