@@ -36,7 +36,7 @@
       northbound.ovn.topology_preview:
         owner: "{{ item.owner }}"
         document: "{{ item.document }}"
-        with_earlier: "{{ changing[:index] }}" # a link between two peers opens with the second one
+        with_earlier: "{{ changing[:index | int] }}" # a link between two peers opens with the second one
         sb_remotes: "{{ ovn_southbound.remotes | default(omit) }}"
         exact: true
         managed_elsewhere: "{{ ovn_managed_elsewhere | default(omit) }}"

@@ -24,7 +24,7 @@
         argv: "{{ lab_deploy + ['--limit=h1'] }}"
       register: lab_runs
       changed_when: false
-      loop: ["changed=3 ", "changed=0 "]
+      loop: ["changed=1 ", "changed=0 "]
       failed_when: lab_runs.rc != 0 or item not in lab_runs.stdout
       delegate_to: localhost
       environment: "{{ lab_output }}"

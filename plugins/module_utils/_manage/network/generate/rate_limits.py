@@ -30,8 +30,9 @@ def add_rate_limits(rows: SourcedDocument, network: DesiredNetwork, release: Ver
         rows.add("meters", "unmatched", {**_meter(name, network.unmatched.rate), "fair": True})
         for acl in logging:
             acl["meter"] = name
-    rejecting = {_level(acl) for acl in limited if acl["action"] == "reject"}
-    is_mixed = any(acl["action"] != "reject" and _level(acl) in rejecting for acl in limited)
+    rejecting = [acl for acl in limited if acl["action"] == "reject"]
+    levels = {_level(acl) for acl in rejecting if not acl["match"].endswith(" && ip")}  # that one merges with none
+    is_mixed = any(acl["action"] != "reject" and _level(acl) in levels for acl in limited)
     if rejecting and (not is_mixed or is_safe("a reject meter beside drop rules", release)):
         name = network.names.reject_meter
         rows.add("meters", "security_groups", _meter(name, REJECTS))
