@@ -78,7 +78,9 @@ CopySite = Callable[[AnsibleModule, Daemons, Mapping[str, str], Optional[SliceRe
 def schema(paths: Mapping[str, str], program: str, name: str) -> str:
     """Return the path of a schema file of a program: `ovn-nb`, `ovn-sb` or `vswitch`."""
     package, variable = _DATA[program]
-    folders = [os.path.realpath(os.path.dirname(paths[program])), os.path.dirname(os.path.realpath(paths[program]))]
+    folders = [os.path.realpath(os.path.dirname(paths[program]))]
+    if program == "ovn-northd":  # even through a link, it needs the schemas of its own release
+        folders.append(os.path.dirname(os.path.realpath(paths[program])))
     beside = [f"{os.path.dirname(folder)}/share/{package}" for folder in folders]
     directory = next(filter(os.path.isdir, beside), os.environ.get(variable, beside[0]))
     return f"{directory}/{name}.ovsschema"

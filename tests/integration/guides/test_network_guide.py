@@ -134,7 +134,7 @@ def test_network_of_the_guide_to_repositories(nb: Ovsdb, sb: Ovsdb, directory: P
 
 
 @pytest.mark.slow
-def test_kinds_of_subnets(site: Networks, request: pytest.FixtureRequest) -> None:
+def test_kinds_of_subnets(site: Networks) -> None:
     lab = NETWORKS["lab"]
     more = {
         "cache-2": {"subnet": "heartbeat"},
@@ -148,8 +148,7 @@ def test_kinds_of_subnets(site: Networks, request: pytest.FixtureRequest) -> Non
     }
     uplink = {**lab["uplink"], "addresses": [*lab["uplink"]["addresses"], "192.0.2.101"]}
     changed = {"uplink": uplink, "workloads": {**lab["workloads"], **more}, "load_balancers": balancers}
-    is_hidden = request.node.callspec.params["site"] < "26.03"
-    made = site.apply({**lab, **changed, "wait": "sb"}, warns="the routed address" if is_hidden else "")
+    made = site.apply({**lab, **changed, "wait": "sb"}, warns="the routed address")
     bastion, router = made["workloads"]["bastion"]["addresses"], {"addresses": made["uplink"]["addresses"][:1]}
     check(
         site,

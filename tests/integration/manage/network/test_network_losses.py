@@ -139,7 +139,7 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
         ),
     ):
         options = changed(BANK, path, value)
-        warns = "stands for the whole subnet" if value == "10.9.0.0/2" else ""
+        warns = {"10.9.0.0/2": "stands for the whole subnet", "routed": "the routed address"}.get(str(value), "")
         assert words in losses(site.apply(options, check=True, warns=warns)), path
         result = site.apply(options, warns=warns)
         assert words in losses(result), path
