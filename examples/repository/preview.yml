@@ -11,6 +11,7 @@
     owners: "{{ ovn_owner.split(',') if ovn_owner | default('') else all_owners }}"
     directories: "{{ ['documents/'] | product(owners) | map('join') | list }}"
     documents: "{{ dict(owners | zip(query('northbound.ovn.document', *directories))) | dict2items('owner', 'document') }}"
+    changing: "{{ documents | selectattr('owner', 'in', compared.changing) | list }}"
   module_defaults:
     group/northbound.ovn.nb: "{{ ovn_northbound | default({}) }}"
   tasks:
@@ -36,12 +37,10 @@
       northbound.ovn.topology_preview:
         owner: "{{ item.owner }}"
         document: "{{ item.document }}"
-        with_earlier: "{{ changing[:index | int] }}" # a link between two peers opens with the second one
+        with_earlier: "{{ changing[:index] }}" # a link between two peers opens with the second one
         sb_remotes: "{{ ovn_southbound.remotes | default(omit) }}"
         exact: true
         managed_elsewhere: "{{ ovn_managed_elsewhere | default(omit) }}"
-      vars:
-        changing: "{{ documents | selectattr('owner', 'in', compared.changing) | list }}"
       loop: "{{ changing }}"
       loop_control: {index_var: index, label: "{{ item.owner }}"}
       register: previews
