@@ -10,9 +10,8 @@ from collections.abc import Iterator
 from .._base.diagnostic import Diagnostic
 from .._base.ovsdb.client import Client, Select
 from .southbound.read import Row, all_rows
-from .tables.releases import older
 
-_LIMIT = 150  # measured on 25.03
+_LIMIT = 150  # measured on 25.03; 23.03 and 26.03 serve a few more
 _CROWDED = 120
 _SWITCHES = Select("Logical_Switch", (), ("name", "ports"))
 _ROUTER_PORTS = Select("Logical_Switch_Port", (("type", "==", "router"),), ("_uuid",))
@@ -32,9 +31,8 @@ def crowded_by_new_router(northbound: Client, switch: str) -> Iterator[Diagnosti
 
 
 def _crowded(northbound: Client, switches: list[Row], joining: int) -> Iterator[Diagnostic]:
-    schema = northbound.schema
     large = [switch for switch in switches if len(switch["ports"]) + joining >= _CROWDED]
-    if not large or not older(schema.name, "26.03", schema.version):
+    if not large:
         return
     router_ports = {port["_uuid"] for port in all_rows(northbound, _ROUTER_PORTS)}
     for switch in large:

@@ -140,7 +140,7 @@ def test_uplink_with_many_routers(site: Site) -> None:
     uplink = {"network": "public", "vlan": 7, "gateway": "192.0.2.254/24", "addresses": "192.0.2.20-192.0.2.29"}
     network = {"name": "shop", "uplink": uplink, "subnets": {"main": {"cidr": "10.1.0.0/24"}}}
     task = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, **network}
-    expected = ["switch public"] if max(suites()) < "26.03" else []
+    expected = ["switch public"]
     for warned in (expected, []):
         diagnostics = run_module("network", task, warnings=True).get("diagnostics", [])
         assert [found["object"] for found in diagnostics if found["code"] == "uplink_crowded"] == warned
