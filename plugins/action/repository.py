@@ -121,8 +121,9 @@ class ActionModule(ActionBase):
         site = DocumentSite(self, content["run"], content["documents"], options["defaults"])
         check = bool(self._task.check_mode)
         probed = options["probed"] or {}
-        for note in () if probed else content["notes"]:
-            self.add_warning(Diagnostic(**note), in_answer=True)
+        if not probed:  # otherwise, the first call has shown them
+            for note in content["notes"]:
+                self.add_warning(Diagnostic(**note), in_answer=True)
 
         unmet = []
         pending: Result = {}

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from .._base.diagnostic import Diagnostic
 from .._base.ovsdb.client import Client, Select
-from .southbound.read import Row, all_rows
+from .southbound.read import Row, all_rows, where
 
 _LIMIT = 150  # measured on 25.03; 23.03 and 26.03 serve a few more
 _CROWDED = 120
@@ -27,7 +27,7 @@ def crowded_uplinks(northbound: Client) -> Iterator[Diagnostic]:
 
 def crowded_by_new_router(northbound: Client, switch: str) -> Iterator[Diagnostic]:
     """Warn if a switch has nearly too many routers after one more has joined it."""
-    return _crowded(northbound, all_rows(northbound, _SWITCHES._replace(where=(("name", "==", switch),))), 1)
+    return _crowded(northbound, all_rows(northbound, where(_SWITCHES, "name", switch)), 1)
 
 
 def _crowded(northbound: Client, switches: list[Row], joining: int) -> Iterator[Diagnostic]:

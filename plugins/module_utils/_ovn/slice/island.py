@@ -143,10 +143,13 @@ class Island:
         """Return whether another island can take or carry the packets of this one, in a physical network."""
         if not self.is_like_a_host and not other.is_like_a_host:
             return True
-        used = {*self.outside_addresses, *self.next_hops, *numbers_of(self._targets())}
-        if not used.isdisjoint(other.outside_addresses) or not self.outside_macs.isdisjoint(other.outside_macs):
+        if not self._used_addresses.isdisjoint(other.outside_addresses):
             return True
-        return other.can_carry_packets_of(self)
+        return not self.outside_macs.isdisjoint(other.outside_macs) or other.can_carry_packets_of(self)
+
+    @cached_property
+    def _used_addresses(self) -> set[int]:
+        return {*self.outside_addresses, *self.next_hops, *numbers_of(self._targets())}
 
     @cached_property
     def subnets_without_snat(self) -> list[SubnetRange]:

@@ -35,7 +35,7 @@ def lost_port_groups(northbound: Client, southbound: Client, uuids: Optional[Col
     deadline = min(time.monotonic() + _CATCH_UP, southbound.deadline - 2 * _PAUSE)
     missing = _missing_members(northbound, southbound, uuids)
     while missing and time.monotonic() < deadline:
-        time.sleep(_PAUSE)
+        time.sleep(_PAUSE)  # without nb_cfg, which only a write can raise, nothing tells when ovn-northd has caught up
         missing &= _missing_members(northbound, southbound, uuids)
     return sorted({member.group for member in missing})
 

@@ -60,11 +60,14 @@ def _described(owner: str, old: Optional[_Hop], new: _Hop, chassis: Optional[lis
     physical = new.query.network
     asked = new.gateways or gateways_for(physical, chassis or ())[:_MOST_CHASSIS]
     is_mapped = any(host.name in asked and physical in host.networks for host in chassis or ())
+    probing = set(asked)
+    if old:
+        probing.update(old.gateways)
     return {
         "owner": owner,
         "old": old.query._asdict() if old else None,
         "new": new.query._asdict(),
-        "chassis": sorted({*asked, *(old.gateways if old else ())}),
+        "chassis": sorted(probing),
         "is_unmapped": chassis is not None and not is_mapped,
         "is_uplink": bool(new.gateways),
     }

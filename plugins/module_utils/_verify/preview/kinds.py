@@ -172,8 +172,11 @@ class _Classifier:
         traits: list[Hashable] = []
         addresses: list[str] = []
         for network, port in zip(self._networks, ports):
-            traits.append(port and network.settings(port))
-            addresses += port.addresses if port else ()
+            if port is None:
+                traits.append(None)
+            else:
+                traits.append(network.settings(port))
+                addresses += port.addresses
         traits += map(addresses.index, addresses)  # which of them the change keeps
         for address in dict.fromkeys(addresses):
             traits.append((version_of_text(address), self._distinctions.lists_with(address)))

@@ -34,7 +34,9 @@ def check_disabled_links(report: HealthReport, site: CheckedSite) -> None:
 
 def check_routers_on_uplinks(report: HealthReport, site: CheckedSite) -> None:
     """Warn about uplinks that have nearly more routers than OVN can serve."""
-    for crowded in site.subnets.value.crowded if site.subnets.value else ():
+    if not site.subnets.value:
+        return
+    for crowded in site.subnets.value.crowded:
         remedy = "Move some networks to an uplink in another VLAN."
         report.warning(crowded.code, About.ROUTERS, f"{crowded.message}.", crowded.object, remedy=remedy)
 

@@ -59,7 +59,9 @@ def listener_warnings(
 
 def crowded_port_warnings(network: DesiredNetwork, release: Version) -> Iterator[Diagnostic]:
     """Warn if the listeners at the router's address leave no wide range of ports for outgoing connections."""
-    for version in network.uplink.cidrs if network.uplink else ():
+    if network.uplink is None:
+        return
+    for version in network.uplink.cidrs:
         listeners = listeners_at_risk(network, version, release)
         if listeners and not free_ports(listeners):
             yield Diagnostic(

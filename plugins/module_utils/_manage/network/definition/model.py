@@ -311,6 +311,10 @@ class DesiredNetwork:
     options: Mapping[str, Any]
     warnings: list[Diagnostic]
 
+    def balancers_at_router(self, version: int) -> list[Balancer]:
+        """Return the forwards and load balancers that use the router's address of one IP version."""
+        return [balancer for balancer in self.balancers if balancer.link is None and version in balancer.versions]
+
     def all_rules(self) -> list[Rule]:
         """Return the rules of all security groups."""
         rules = []

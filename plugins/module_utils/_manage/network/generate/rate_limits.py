@@ -23,24 +23,42 @@ def add_rate_limits(rows: SourcedDocument, network: DesiredNetwork, release: Ver
     limited: list[Row] = []
     for port_group in rows.document.get("port_groups", ()):
         limited += [acl for acl in port_group["acls"] if acl["action"] in STOPS or acl.get("name") == audit]
-    logging = [acl for acl in limited if BOOLEANS.get(str(acl.get("log")).lower()) and "meter" not in acl]
-    if logging:
-        name = network.names.log_meter
-        # With `fair`, each ACL has the whole rate, so that one flood hides no other rule's packets.
-        rows.add("meters", "unmatched", {**_meter(name, network.unmatched.rate), "fair": True})
-        for acl in logging:
-            acl["meter"] = name
-    rejecting = [acl for acl in limited if acl["action"] == "reject"]
-    levels = {_level(acl) for acl in rejecting if not acl["match"].endswith(" && ip")}  # that one merges with none
-    is_mixed = any(acl["action"] != "reject" and _level(acl) in levels for acl in limited)
-    if rejecting and (not is_mixed or is_safe("a reject meter beside drop rules", release)):
-        name = network.names.reject_meter
-        rows.add("meters", "security_groups", _meter(name, REJECTS))
-        rows.add("copps", "security_groups", {"name": name, "meters": {"reject": name}})
-        subnets = {network.names.switch(subnet) for subnet in network.subnets}
-        for switch in rows.document.get("logical_switches", ()):
-            if switch["name"] in subnets:
-                switch["copp"] = name
+    _limit_logs(rows, network, limited)
+    if _can_limit_rejects(limited, release):
+        _limit_rejects(rows, network)
+
+
+def _limit_logs(rows: SourcedDocument, network: DesiredNetwork, acls: list[Row]) -> None:
+    logging = [acl for acl in acls if BOOLEANS.get(str(acl.get("log")).lower()) and "meter" not in acl]
+    if not logging:
+        return
+    name = network.names.log_meter
+    # With `fair`, each ACL has the whole rate, so that one flood hides no other rule's packets.
+    rows.add("meters", "unmatched", {**_meter(name, network.unmatched.rate), "fair": True})
+    for acl in logging:
+        acl["meter"] = name
+
+
+def _can_limit_rejects(acls: list[Row], release: Version) -> bool:
+    """Whether an ACL rejects, and a meter for it would not crash ovn-controller."""
+    rejecting = [acl for acl in acls if acl["action"] == "reject"]
+    if not rejecting:
+        return False
+    if is_safe("a reject meter beside drop rules", release):
+        return True
+    # The flows of an ACL for all IP packets merge with no others.
+    merging = {_level(acl) for acl in rejecting if not acl["match"].endswith(" && ip")}
+    return merging.isdisjoint(_level(acl) for acl in acls if acl["action"] != "reject")
+
+
+def _limit_rejects(rows: SourcedDocument, network: DesiredNetwork) -> None:
+    name = network.names.reject_meter
+    rows.add("meters", "security_groups", _meter(name, REJECTS))
+    rows.add("copps", "security_groups", {"name": name, "meters": {"reject": name}})
+    subnets = {network.names.switch(subnet) for subnet in network.subnets}
+    for switch in rows.document.get("logical_switches", ()):
+        if switch["name"] in subnets:
+            switch["copp"] = name
 
 
 def _level(acl: Row) -> tuple[str, int, bool]:

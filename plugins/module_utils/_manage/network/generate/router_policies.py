@@ -52,7 +52,7 @@ def _replies_of_floating_ips(network: DesiredNetwork, allocation: Allocation, ve
     With a listener at the router's address, the gateway chassis translates the source of such a reply before the
     policies, instead of after them. The reply then seems to be forged if its sender runs on that chassis.
     """
-    listening = [balancer for balancer in network.balancers if balancer.link is None and version in balancer.versions]
+    listening = network.balancers_at_router(version)
     floating = floating_addresses(network, allocation, version)
     if listening and floating:
         router = [address for address in allocation.addresses[UPLINK] if version_of_text(address) == version]

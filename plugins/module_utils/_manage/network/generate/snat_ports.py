@@ -23,7 +23,7 @@ def listeners_at_risk(network: DesiredNetwork, version: int, release: Version) -
     """Return the listeners at the router's address, unless no client would choose one of their ports."""
     if not is_safe("external_port_range", release):
         return []
-    listeners = [balancer for balancer in network.balancers if balancer.link is None and version in balancer.versions]
+    listeners = network.balancers_at_router(version)
     for balancer in listeners:
         if balancer.protocol != "tcp" or max(balancer.ports) >= _FIRST_UNPRIVILEGED:
             return listeners
@@ -31,7 +31,7 @@ def listeners_at_risk(network: DesiredNetwork, version: int, release: Version) -
 
 
 def free_ports(listeners: list[Balancer]) -> Optional[str]:
-    """Return the widest range without a port of some listeners; `None` if there is no listener or no wide range."""
+    """Return the widest port range that the listeners leave free; `None` without listeners, or if it is too narrow."""
     if not listeners:
         return None
     taken = sorted({0, _END}.union(*(balancer.ports for balancer in listeners)))
