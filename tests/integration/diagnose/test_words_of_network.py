@@ -201,7 +201,7 @@ REJECTS = (
 )
 DROPS = "A rule of the security group db drops the packet: ingress tcp 80 from workload mirror, internet."
 CAUSES = [
-    ("job db", "acl", REJECTS, "add {workload: db} to except of this rule, in security_groups.jobs of the network ci"),
+    ("job db", "acl", REJECTS, "add {workload: db} to except of this rule, in security_groups.jobs in the ci network"),
     ("job 192.0.2.20", "acl", REJECTS, "add {workload: db} to except"),
     ("job ci/both", "acl", REJECTS, "One refused backend closes"),
     ("job ci/both", "acl", REJECTS, "add {workload: db} to except"),
@@ -218,12 +218,12 @@ CAUSES = [
     ),
     ("mirror store/redis", "peer_waits", "store waits for ci", "to the network ci"),
     ("store/front 10.40.0.5", "peer_waits", "store waits for later", "There is no network later"),
-    ("store/front 10.20.2.5", "peer_subnet", "its subnet admin", "admin to peers.store.subnets of the network crm"),
-    ("store/desk pg-1", "peer_subnet", "its subnet office", "office to peers.crm.subnets of the network store"),
-    ("store/redis pg-1", "peer_cidr", "accept 10.10.2.5", "10.10.2.0/24 to peers.store.cidr of the network crm"),
-    ("store/vpn archive", "peer_cidr", "accept 10.21.0.5", "10.21.0.0/24 to peers.crm.cidr of the network store"),
-    ("store/front crm/reports", "peer_balancer", "does not list", "peers.crm.load_balancers of the network store"),
-    ("store/front dumps.crm.internal", "peer_balancer", "does not offer", "peers.store.subnets of the network crm"),
+    ("store/front 10.20.2.5", "peer_subnet", "its subnet admin", "admin to peers.store.subnets in the crm network"),
+    ("store/desk pg-1", "peer_subnet", "its subnet office", "office to peers.crm.subnets in the store network"),
+    ("store/redis pg-1", "peer_cidr", "accept 10.10.2.5", "10.10.2.0/24 to peers.store.cidr in the crm network"),
+    ("store/vpn archive", "peer_cidr", "accept 10.21.0.5", "10.21.0.0/24 to peers.crm.cidr in the store network"),
+    ("store/front crm/reports", "peer_balancer", "does not list", "peers.crm.load_balancers in the store network"),
+    ("store/front dumps.crm.internal", "peer_balancer", "does not offer", "peers.store.subnets in the crm network"),
     ("payroll 10.10.1.7", "no_transit", "their links to crm give no transit", "Add peers: {store: {cidr:"),
     ("payroll 10.99.0.1", "no_transit", "has no subnet with 10.99.0.1", "narrow this cidr"),
     ("store/vpn pg-1 source=172.16.0.9", "no_transit", "in routes of vpn", "masquerade"),

@@ -42,7 +42,7 @@ class PeerConsent(NamedTuple):
 
     def place(self, key: str) -> str:
         """Return where the user writes one of its keys."""
-        return f"peers.{self.peer}.{key} of the network {self.network}"
+        return f"peers.{self.peer}.{key} in the {self.network} network"
 
 
 Consents = Mapping[tuple[str, str], PeerConsent]  # by network and peer

@@ -182,7 +182,7 @@ class DefaultDrop:
         owner = port.groups.get(prefix, {}).get(OWNER_KEY)
         if workload_name(port.external_ids) and owner == port.external_ids.get(OWNER_KEY):
             keys = " or ".join(f"security_groups.{group}" for group in self._security_groups)
-            return f"{keys} of the network {owner}"
+            return f"{keys} in the {owner} network"
         groups = " or ".join(self._security_groups)
         place = f"the group {groups} in the input of the northbound.ovn.security_groups filter"
         if owner:

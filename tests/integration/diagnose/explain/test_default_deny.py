@@ -32,8 +32,8 @@ FILTERED = {
     "quiet": {"ports": ["a"], "rules": [{"direction": "ingress", "protocol": "tcp", "ports": [80], "stateful": False}]}
 }
 WEB, DB = (
-    "security_groups.web of the network shop.",
-    "security_groups.db or security_groups.on-call of the network shop.",
+    "security_groups.web in the shop network.",
+    "security_groups.db or security_groups.on-call in the shop network.",
 )
 QUIET = (
     "the group quiet in the input of the northbound.ovn.security_groups filter, and apply the document of lab again."

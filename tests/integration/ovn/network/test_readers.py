@@ -85,7 +85,7 @@ def test_running_site(site: Site, name: str) -> None:
 
     assert f'rule "{SSH_TEXT}" of group {name}/my-web allows it' in explain("admin", "web-1", 22)
     assert DENY_TEXT in explain("web-1", "admin", 80)
-    assert f"security_groups.db of the network {name}" in explain("other", "db-1", 22)
+    assert f"security_groups.db in the {name} network" in explain("other", "db-1", 22)
     assert "excepts this load balancer" in explain("web-1", "10.2.0.80", 25)
     assert f"DNS query filter of network {name}" in explain("web-1", "192.0.2.53", 53, "udp")
     assert "outside key" in explain("admin", "192.0.2.200", 80)

@@ -107,7 +107,7 @@ def _excepted(cause: Fault, rule: RuleRecord, network: str) -> Fault:
     text = f"The {rule_title(rule, {})} excepts this load balancer or forward, or one of its backends."
     remedy = (
         f"If the packet should pass, allow all backends and their port in another rule of security_groups.{rule.group} "
-        f"of the network {network}."
+        f"in the {network} network."
     )
     return replace(cause, text=text, remedy=remedy, commands=())
 
