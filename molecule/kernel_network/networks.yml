@@ -28,7 +28,7 @@
           web-2: {subnet: web, groups: [web], floating_ip: auto}
           admin-1: {subnet: web, floating_ip: auto}
           db-1: {subnet: db, groups: [db]}
-          batch-1: {subnet: db}
+          batch-1: {subnet: db, forward: {40000: 80, 40000/udp: 80}}
         load_balancers:
           website: {port: 80, to: {group: web}}
           stream: {port: 80, protocol: udp, to: {workloads: [web-2]}}

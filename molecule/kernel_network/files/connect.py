@@ -39,6 +39,7 @@ class Connection:
     servers: Sequence[str] = ()  # all of these must reply, and no other
     seen_as: str | None = None  # the address of the client at the server
     path_mtu: int | None = None  # what the client knows afterwards
+    replaced_port: int | None = None  # the client sends from this port, and the server must see another one
 
     @property
     def version(self) -> int:
@@ -56,6 +57,7 @@ class Connection:
 class Reply:
     server: str | None = None
     seen_as: str | None = None
+    seen_port: int | None = None
     path_mtu: int | None = None
 
 
@@ -104,6 +106,9 @@ def echo(connection: Connection) -> Reply:
     request = os.urandom(connection.size)
     with socket.socket(family, kind) as client:
         client.settimeout(connection.timeout)
+        if connection.replaced_port:
+            client.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)  # both IP versions use the port at once
+            client.bind(("", connection.replaced_port))
         try:
             client.connect((connection.to, connection.port))
         except TimeoutError as error:
@@ -115,8 +120,8 @@ def echo(connection: Connection) -> Reply:
         head, _newline, echoed = answer.partition(b"\n")
         if echoed != request:
             raise UnexpectedResult(f"the echo differs, and has {len(echoed)} bytes")
-        server, seen_as = head.decode().split()
-        return Reply(server, seen_as, path_mtu(client))
+        server, seen_as, seen_port = head.decode().split()
+        return Reply(server, seen_as, int(seen_port), path_mtu(client))
 
 
 def ping(connection: Connection) -> Reply:
@@ -148,6 +153,8 @@ def check_reply(connection: Connection, reply: Reply) -> None:
         raise UnexpectedResult(f"{reply.server} replied")
     if connection.seen_as not in (None, reply.seen_as):
         raise UnexpectedResult(f"the server saw {reply.seen_as}, not {connection.seen_as}")
+    if connection.replaced_port and reply.seen_port == connection.replaced_port:
+        raise UnexpectedResult(f"the server saw the source port {reply.seen_port}")
     if connection.path_mtu not in (None, reply.path_mtu):
         raise UnexpectedResult(f"the path MTU is {reply.path_mtu}, not {connection.path_mtu}")
 

@@ -1,6 +1,6 @@
 """Echo TCP streams and UDP datagrams in both IP versions.
 
-Each reply begins with a line: the name of this server, and the address of the client.
+Each reply begins with a line: the name of this server, and the address and port of the client.
 
 usage: serve.py NAME
 """
@@ -12,11 +12,12 @@ import threading
 PORTS = (22, 80, 5432)  # all servers have all of them, so that only the network can refuse a client
 
 
-def head(name: str, client: str) -> bytes:
-    return f"{name} {client.removeprefix('::ffff:')}\n".encode()
+def head(name: str, client: tuple[str, int]) -> bytes:
+    address, port = client
+    return f"{name} {address.removeprefix('::ffff:')} {port}\n".encode()
 
 
-def echo_stream(name: str, connection: socket.socket, client: str) -> None:
+def echo_stream(name: str, connection: socket.socket, client: tuple[str, int]) -> None:
     with connection, connection.makefile("rb") as stream:
         connection.sendall(head(name, client) + stream.read())
 
@@ -24,13 +25,13 @@ def echo_stream(name: str, connection: socket.socket, client: str) -> None:
 def serve_tcp(name: str, server: socket.socket) -> None:
     while True:
         connection, client = server.accept()
-        threading.Thread(target=echo_stream, args=(name, connection, client[0])).start()
+        threading.Thread(target=echo_stream, args=(name, connection, client[:2])).start()
 
 
 def serve_udp(name: str, server: socket.socket) -> None:
     while True:
         request, client = server.recvfrom(65535)
-        server.sendto(head(name, client[0]) + request, client)
+        server.sendto(head(name, client[:2]) + request, client)
 
 
 def main(name: str) -> None:
