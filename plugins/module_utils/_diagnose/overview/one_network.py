@@ -9,10 +9,11 @@ from typing import Optional
 
 from ..._base.ovsdb.client import Client
 from ..._manage.address_conflicts.rows import PORT, SWITCH, Table
+from ..._ovn.network.row_marks import owner_of
 from ..._ovn.southbound.read import by_uuid, rows_of, with_external_id
 from ..._ovn.tables.columns import OWNER_KEY
 from .read import SELECTS, NorthboundRows, read_tables
-from .scope import OverviewScope, owner_of
+from .scope import OverviewScope
 
 _LARGE = (PORT, "ACL", "DNS")  # the tables of which only the needed rows are read
 

@@ -9,12 +9,12 @@ from typing import Any
 
 from ..._base.addresses import parse_entry
 from ..._manage.address_conflicts.model import option, words
-from ..._ovn.network.row_marks import workload_marks
+from ..._ovn.network.row_marks import owner_of, workload_marks
 from .peers import peer_results
 from .read import BindingStates
 from .routers import gateway_results, router_results
 from .rules import DIRECTIONS, SwitchRules
-from .scope import OverviewScope, owner_of
+from .scope import OverviewScope
 from .services import TranslatedAddresses
 from .subnets import subnet_results
 

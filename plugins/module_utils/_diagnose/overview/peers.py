@@ -8,7 +8,8 @@ from __future__ import annotations
 from typing import Any
 
 from ..._ovn.network.peer_consents import PeerConsent
-from .scope import OverviewScope, natural, owner_of
+from ..._ovn.network.row_marks import owner_of
+from .scope import OverviewScope, natural
 
 
 def peer_results(scope: OverviewScope) -> list[dict[str, Any]]:

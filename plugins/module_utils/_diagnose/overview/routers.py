@@ -10,9 +10,10 @@ from typing import Any, Optional
 
 from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, is_default
 from ..._manage.address_conflicts.rows import POLICY
+from ..._ovn.network.row_marks import owner_of
 from ..._ovn.relations import bound_chassis, gateway_chassis_of
 from .read import BindingStates, NorthboundRows
-from .scope import OverviewScope, natural, owner_of
+from .scope import OverviewScope, natural
 
 
 def router_results(scope: OverviewScope) -> list[dict[str, Any]]:

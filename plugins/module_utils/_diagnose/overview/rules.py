@@ -17,12 +17,12 @@ from ..._ovn.match.check import MatchError, check
 from ..._ovn.match.tree import And, Cmp, Constant, Name, Node, Or
 from ..._ovn.network.generated import auditing_networks, is_audit, is_default_deny
 from ..._ovn.network.names import InternalGroup, RowNames, internal_group_of
-from ..._ovn.network.row_marks import security_group_name
+from ..._ovn.network.row_marks import owner_of, security_group_name
 from ..._ovn.network.rule_marks import marked_rule
 from ..._ovn.network.rule_records import RuleRecord
 from ..._ovn.network.rule_text import end_texts, packets_text, rule_text, service_text
 from ..._ovn.network.titles import vocabularies
-from .scope import WORKLOADS, OverviewScope, natural, owner_of, title, unique
+from .scope import WORKLOADS, OverviewScope, natural, title, unique
 from .traffic import UnreadableMatch, traffic
 
 Place = tuple[str, str]  # the uuid of a port, and a direction

@@ -15,18 +15,11 @@ from ..._base.addresses import number_of
 from ..._base.errors import NotFound, few
 from ..._manage.address_conflicts.model import RouterAddresses, Switch, numbers
 from ..._manage.address_conflicts.rows import Row
-from ..._ovn.network.row_marks import subnet_marks, workload_name
-from ..._ovn.tables.columns import OWNER_KEY
+from ..._ovn.network.row_marks import owner_of, subnet_marks, workload_name
 from .read import Datapath, NorthboundRows
 
 WORKLOADS = ("", "virtual", "external", "remote")  # types of ports
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-
-
-def owner_of(row: Row) -> Optional[str]:
-    """Return the network or document that has created a row."""
-    owner: Optional[str] = row["external_ids"].get(OWNER_KEY)
-    return owner
 
 
 def title(row: Row, keys: Iterable[str]) -> str:

@@ -13,9 +13,9 @@ from ..._manage.address_conflicts.model import RouterAddresses, Switch, balancer
 from ..._manage.address_conflicts.rows import BALANCER, Row
 from ..._ovn.graph.walk import walk
 from ..._ovn.network.peer_consents import consent_of
-from ..._ovn.network.row_marks import balancer_marks
+from ..._ovn.network.row_marks import balancer_marks, owner_of
 from .read import Datapath
-from .scope import OverviewScope, natural, owner_of, title
+from .scope import OverviewScope, natural, title
 
 
 def _nat_order(row: Row) -> tuple[Any, ...]:

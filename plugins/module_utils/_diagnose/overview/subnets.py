@@ -12,11 +12,11 @@ from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, text
 from ..._manage.address_conflicts.model import Switch, balancers_of, numbers, option, permitted, subnets, vips, words
 from ..._manage.address_conflicts.rows import BALANCER, DHCP, DHCP_COLUMNS, FORWARDING, Row
 from ..._ovn.network.names import RowNames
-from ..._ovn.network.row_marks import balancer_marks, subnet_marks, uplink_marks, workload_marks
+from ..._ovn.network.row_marks import balancer_marks, owner_of, subnet_marks, uplink_marks, workload_marks
 from ..._ovn.relations import has_unknown_addresses
 from ..._ovn.tables.named import NAME_KEY
 from .read import NorthboundRows
-from .scope import OverviewScope, owner_of
+from .scope import OverviewScope
 
 Range = tuple[int, int]  # the first and the last address
 

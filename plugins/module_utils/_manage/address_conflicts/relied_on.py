@@ -12,9 +12,9 @@ from ..._base.addresses import SubnetRange, is_link_local, text_of, version_of
 from ..._ovn import marks
 from ..._ovn.network.generated import CLOSED_SUBNET_PRIORITY
 from ..._ovn.network.names import RowNames
-from ..._ovn.tables.columns import OWNER_KEY
+from ..._ovn.network.row_marks import owner_of
 from .model import AddressModel, RouterAddresses, RouterPort, Switch, numbers, words
-from .rows import NAT, POLICY, ROUTE, Row
+from .rows import NAT, POLICY, ROUTE
 
 
 class Reliance(NamedTuple):
@@ -41,11 +41,6 @@ def relied_on(site: AddressModel, switch: Switch) -> Iterator[Reliance]:
         if owner and link.name == RowNames(owner).uplink_router_port:
             for subnet in _routed_subnets(site, router, link):
                 yield Reliance(subnet, owner, "the routed subnet", is_routed=True)
-
-
-def owner_of(row: Row) -> Optional[str]:
-    """Return the owner of a row."""
-    return (row.get("external_ids") or {}).get(OWNER_KEY)
 
 
 def _of_guests(switch: Switch) -> Iterator[Reliance]:

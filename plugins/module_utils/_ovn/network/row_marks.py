@@ -3,13 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Decode the marks of a single row: the names that the user wrote, and the addresses that were chosen. Pure.
 
-Each function takes the row's `external_ids`, and returns `None` if the row is not of its kind.
+A function returns `None` if the row is not of its kind.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import NamedTuple, Optional
+from typing import Any, NamedTuple, Optional
 
 from .. import marks
 from ..tables.columns import OWNER_KEY
@@ -64,6 +64,12 @@ class UplinkMarks(NamedTuple):
     switch: str
     addresses: list[str]
     chassis: list[str]
+
+
+def owner_of(row: Mapping[str, Any]) -> Optional[str]:
+    """Return the network or document that has created a row."""
+    external_ids: ExternalIds = row.get("external_ids") or {}
+    return external_ids.get(OWNER_KEY)
 
 
 def workload_marks(ids: ExternalIds) -> Optional[WorkloadMarks]:

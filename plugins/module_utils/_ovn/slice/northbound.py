@@ -17,14 +17,13 @@ from ..tables.columns import OWNER_KEY
 from .finder import IslandFinder
 from .island import Island
 from .mentions import Mentions
-from .outline import ADDRESS_SET, BALANCER, GROUP, PORT, ROUTER, ROUTER_PORT, SWITCH, NoSlice, SiteOutline
+from .outline import ADDRESS_SET, BALANCER, GROUP, MEMBERSHIPS, PORT, ROUTER, ROUTER_PORT, SWITCH, NoSlice, SiteOutline
 
 # A slice is only worth its own server if it leaves out this many ports or routers at borders.
 ENOUGH_PORTS = 200
 ENOUGH_NEIGHBORS = 3
 # A slice has the rows of these root tables that its islands use, and all rows of the others.
 DIVIDED = (SWITCH, ROUTER, GROUP, ADDRESS_SET, BALANCER, "Load_Balancer_Group", "DNS", "DHCP_Options")
-_MEMBERSHIPS = {(GROUP, "ports"), (SWITCH, "ports")}
 _WITHOUT_EFFECT = ("NB_Global", "Connection", "BFD")  # their texts lead no packet anywhere, and they change often
 
 
@@ -44,7 +43,7 @@ class NorthboundSlice:
     def __init__(self, outline: SiteOutline, islands: Iterable[Island]) -> None:
         self.outline = outline
         self.islands: set[Island] = set()
-        self.excerpt = Excerpt(outline.client, _MEMBERSHIPS)
+        self.excerpt = Excerpt(outline.client, MEMBERSHIPS)
         self._finder = IslandFinder(outline)
         needed = {*islands, *(island for island in outline.islands if not island.is_like_a_host)}
         self._check_gain(needed)

@@ -28,6 +28,7 @@ ROUTER_PORT = "Logical_Router_Port"
 GROUP = "Port_Group"
 BALANCER = "Load_Balancer"
 ADDRESS_SET = "Address_Set"
+MEMBERSHIPS = {(SWITCH, "ports"), (GROUP, "ports")}  # the columns that list switch ports, by table
 _COLUMNS = {
     ROUTER_PORT: ("name", "peer", "mac", "networks"),
     "NAT": ("type", "external_ip", "external_mac", "logical_ip"),

@@ -13,7 +13,7 @@ from collections.abc import Collection, Iterable
 from ..._base.ovsdb.excerpt import VersionedRow
 from ..._ovn.match.lexer import IPV4, IPV6, MAC, NumberToken
 from ..._ovn.slice.mentions import address_words
-from ..._ovn.slice.outline import ADDRESS_SET, GROUP, SWITCH
+from ..._ovn.slice.outline import ADDRESS_SET, MEMBERSHIPS
 from ..proof.conditions import parsed
 from ..proof.source import address_of
 
@@ -29,7 +29,6 @@ _SPECIAL_TO_OVN = (
     "ff00::/8",
     "01:00:00:00:00:00/01:00:00:00:00:00",
 )
-_MEMBERSHIPS = {(SWITCH, "ports"), (GROUP, "ports")}
 
 
 class Distinctions:
@@ -105,4 +104,4 @@ class Distinctions:
 
 def _has_effect(table: str, column: str) -> bool:
     """Whether a column other than a match can single out a port."""
-    return table != "DNS" and column not in ("external_ids", "match") and (table, column) not in _MEMBERSHIPS
+    return table != "DNS" and column not in ("external_ids", "match") and (table, column) not in MEMBERSHIPS

@@ -18,10 +18,10 @@ from ...._base.addresses import IPV6, SubnetRange, is_link_local, parse_numbers,
 from ...._base.diagnostic import Diagnostic
 from ...._base.errors import Conflict, few
 from ...._base.ovsdb.client import Client
-from ...._ovn.network.row_marks import workload_name
+from ...._ovn.network.row_marks import owner_of, workload_name
 from ...._ovn.relations import has_unknown_addresses
 from ...address_conflicts.model import AddressModel, Switch, holders_of, option, permitted
-from ...address_conflicts.relied_on import owner_of, relied_on
+from ...address_conflicts.relied_on import relied_on
 from ...address_conflicts.rows import (
     BALANCER,
     GROUP,

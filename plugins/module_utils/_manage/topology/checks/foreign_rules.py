@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterator
 from typing import NamedTuple, Optional
 
 from ...._base.ovsdb.client import Client, Select
-from ...._ovn.network.row_marks import has_shared_mark
+from ...._ovn.network.row_marks import has_shared_mark, owner_of
 from ...._ovn.southbound.read import Row, native_rows, rows_of, with_external_id
 from ...._ovn.tables.columns import OWNER_KEY
 from ..ownership.managed_elsewhere import ColumnKey
@@ -74,11 +74,6 @@ def foreign_rules(client: Client, owners: Collection[str], elsewhere: frozenset[
     return sorted(rules, key=str)
 
 
-def _owner_of(row: Row) -> Optional[str]:
-    owner: Optional[str] = row["external_ids"].get(OWNER_KEY)
-    return owner
-
-
 class _OwnerView:
     """The ports and rules of one owner, among all switches and port groups.
 
@@ -97,7 +92,7 @@ class _OwnerView:
         self._port_names = {port["name"] for port in ports}
         # A switch that neither an owner nor the networks have is another program's, and its rules cannot be told from
         # foreign ones.
-        known = (switch for switch in switches if _owner_of(switch) or has_shared_mark(switch["external_ids"]))
+        known = (switch for switch in switches if owner_of(switch) or has_shared_mark(switch["external_ids"]))
         self._switches = [switch for switch in known if not self._ports.isdisjoint(switch["ports"])]
 
     def _own_rows(self, table: str, *columns: str) -> list[Row]:
@@ -118,7 +113,7 @@ class _OwnerView:
     def in_other_switches(self) -> Iterator[_HeldRules]:
         """Return the ACLs of the switches of others in which the owner has ports, such as that of its uplink."""
         for switch in self._switches:
-            host = _owner_of(switch)
+            host = owner_of(switch)
             if host != self._owner:
                 acls = self._matching_own_ports(switch["acls"])
                 yield _HeldRules("ACL", acls, "Logical_Switch", switch["name"], hosts=[host] if host else [])
@@ -130,10 +125,10 @@ class _OwnerView:
         """
         owner_of_switch: dict[str, Optional[str]] = {}  # by the uuid of each port
         for switch in self._switches:
-            owner_of_switch.update(dict.fromkeys(switch["ports"], _owner_of(switch)))
+            owner_of_switch.update(dict.fromkeys(switch["ports"], owner_of(switch)))
         for name, group in self._groups.items():
             in_common = owner_of_switch.keys() & group["ports"]
-            if _owner_of(group) != self._owner and (in_common or not self._ports.isdisjoint(group["ports"])):
+            if owner_of(group) != self._owner and (in_common or not self._ports.isdisjoint(group["ports"])):
                 hosts = {host for uuid in in_common if (host := owner_of_switch[uuid])}
                 yield _HeldRules("ACL", self._matching_own_ports(group["acls"]), "Port_Group", name, hosts)
 
