@@ -473,6 +473,7 @@ def test_example_of_the_readme(site: Site) -> None:
         rows[module] = run_module(module, {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, **options})["row"]
     assert rows["logical_switch_port"]["dynamic_addresses"].endswith(" 10.2.0.2")
     assert rows["port_group"]["ports"] == ["front-1"]
+    assert rows["acl"]["match"] == "outport == @servers && tcp.dst == 22"
 
 
 def test_dynamic_addresses_are_returned(site: Site) -> None:
