@@ -201,14 +201,14 @@ REJECTS = (
 )
 DROPS = "A rule of the security group db drops the packet: ingress tcp 80 from workload mirror, internet."
 CAUSES = [
-    ("job db", "acl", REJECTS, "add {workload: db} to except of this rule, in security_groups.jobs in the ci network"),
+    ("job db", "acl", REJECTS, "add {workload: db} to except of this rule, in security_groups.jobs of the ci network"),
     ("job 192.0.2.20", "acl", REJECTS, "add {workload: db} to except"),
     ("job ci/both", "acl", REJECTS, "One refused backend closes"),
     ("job ci/both", "acl", REJECTS, "add {workload: db} to except"),
     ("mirror 192.0.2.20", "acl", DROPS, "add {workload: mirror} to except of this rule, in security_groups.db"),
     ("internet db", "acl", DROPS, "add the address of the outside host to except"),
     ("store/guest crm/sql", "acl", "group guests drops the packet", "add 10.20.1.80, 10.20.1.5 to except"),
-    ("mirror db destination_port=22", "acl", "No rule of db's security groups (db) allows", "security_groups.db of"),
+    ("mirror db destination_port=22", "acl", "No rule of db's security groups (db) allows", "security_groups.db in"),
     ("store/vpn internet source=172.16.0.9", "acl", "from 172.16.0.0/16, which is in routes of vpn", "let vpn masq"),
     (
         "store/front ci/job",

@@ -145,7 +145,7 @@ def _refused(
     exceptions = few(dict.fromkeys(_as_exception(path, network, address) for address in refused))
     remedy = (
         f"If the packet should pass, add {exceptions} to except of this rule, in security_groups.{rule.group} of the "
-        f"network {network}. No rule that allows can override it."
+        f"{network} network. No allow rule can override it."
     )
     if rule.direction == "egress" and len(path.targets.receivers) > 1:
         remedy += " One refused backend closes the whole load balancer."
