@@ -9,11 +9,11 @@ from contextlib import suppress
 from pathlib import Path
 
 
-def daemons_in(directory: Path) -> list[int]:
-    """Return the processes whose control socket is in a directory, or below it."""
+def daemons_in(directory: Path, name: str = "") -> list[int]:
+    """Return the processes whose control socket is in a directory, or below it. With a name, only that daemon."""
     pids = []
     for process in Path("/proc").glob("[0-9]*"):
         with suppress(OSError):
-            if f"--unixctl={directory}/".encode() in (process / "cmdline").read_bytes():
+            if f"--unixctl={directory}/{name}".encode() in (process / "cmdline").read_bytes():
                 pids.append(int(process.name))
     return sorted(pids)

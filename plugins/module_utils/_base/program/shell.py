@@ -25,9 +25,10 @@ setsid "$@" sh <$commands >$answers 2>/dev/null &
 """
 # The shell runs the commands that it reads. Its input ends when this process closes it, or is killed.
 # If it cannot create the directory, it ends without an answer, which `ask` reports.
+# Its last command ends its own process group, which has the children of the daemons.
 _BEGIN = """trap '' HUP INT TERM
 folder=$({create}) || exit
-trap 'exec 2>/dev/null; kill -KILL $daemons $(cat "$folder/{pidfile}"); wait; {remove} "$folder"' EXIT
+trap 'exec 2>/dev/null; kill -KILL $daemons $(cat "$folder/{pidfile}"); wait; {remove} "$folder"; kill -KILL 0' EXIT
 echo "$folder"
 """
 PIDFILE = "detached.pid"  # of a daemon that is not a child of the shell

@@ -32,6 +32,7 @@ _NORTHD = "ovn-northd"
 _PLAYBOOK = "playbook.pid"  # the process with which the daemons end; empty if they keep running
 _CREDENTIALS = struct.Struct("3i")  # process, user and group
 _PRIVATE = ("umask", "077")
+_RESTART_AFTER_CRASH = "--monitor"  # as on a real site, since valid changes crash some releases of ovn-northd
 
 
 class Database(NamedTuple):
@@ -93,7 +94,8 @@ class ScratchSite:
             for database in (NORTHBOUND, SOUTHBOUND):
                 self._serve(daemons, database, programs, schemas[database.name])
             remotes = [f"--ovnnb-db={self.remote(NORTHBOUND)}", f"--ovnsb-db={self.remote(SOUTHBOUND)}"]
-            pid = daemons.start(str(self._path), _PRIVATE, [programs[_NORTHD], *self._options(_NORTHD), *remotes])
+            northd = [programs[_NORTHD], _RESTART_AFTER_CRASH, *self._options(_NORTHD), *remotes]
+            pid = daemons.start(str(self._path), _PRIVATE, northd)
             daemons.connect(pid, f"{self._path}/{_NORTHD}.ctl").close()
             with closing(self._client(NORTHBOUND)) as northbound:
                 synchronise(northbound, "sb", lambda: self._client(SOUTHBOUND))

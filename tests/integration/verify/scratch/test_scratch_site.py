@@ -70,6 +70,15 @@ def test_databases_survive_a_dead_daemon(site):
     assert not switch(restarted, "web")["changed"]
 
 
+def test_crashed_northd_starts_again(site):
+    started = scratch(site)
+    (northd,) = daemons_in(site, "ovn-northd")
+    os.kill(northd, signal.SIGABRT)
+    wait_for(lambda: northd not in daemons_in(site), "the end of ovn-northd")
+    assert switch(started, "web")["changed"]
+    assert not scratch(site)["changed"]
+
+
 def test_hanging_daemons_are_stopped(site):
     scratch(site)
     for pid in daemons_in(site):
