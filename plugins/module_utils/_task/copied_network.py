@@ -185,7 +185,7 @@ def run_copy(
             check_chassis(failed, northbound, bindings)
             keep_active_gateways(northbound, bindings, failed)
         site.start()
-        use_unchecked_backends(site.client)
+        use_unchecked_backends(site.client, bindings.offline if bindings else ())
     tester = Tester(daemons, paths, vswitch, site, bindings, failed, is_limited)
     return site.remote, daemons.explained()(tester.observe), network
 

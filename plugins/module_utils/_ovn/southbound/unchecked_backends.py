@@ -12,7 +12,9 @@ from collections.abc import Callable, Collection
 from contextlib import closing
 from typing import NamedTuple
 
+from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.query import by_uuid
 from ..tables.releases import parse_version
 from .read import native_rows
 from .wait import synchronise
@@ -22,8 +24,7 @@ _SCHEMA_OF_26_09 = (21, 13, 0)
 _NEVER_BOUND = Select(
     "Service_Monitor", (OFFLINE, ("chassis_name", "==", ""), ("remote", "==", False)), ("logical_port", "ip", "port")
 )
-_OFFLINE = Select("Service_Monitor", (OFFLINE,), ("_uuid", "logical_port", "ip", "port"))
-_FORGET = {"op": "update", "table": "Service_Monitor", "row": {"status": ["set", []]}}
+_MONITORS = Select("Service_Monitor", (), ("_uuid", "logical_port", "ip", "port", "status"))
 
 
 def backends_start_offline(southbound: Client) -> bool:
@@ -51,18 +52,24 @@ def use_unchecked_backends(connect: Callable[[str], Client], failed: Collection[
     """Let the load balancers of a newly compiled copy use their backends, which no chassis has checked.
 
     :param connect: returns a client of a database of the copy.
-    :param failed: these stay offline.
+    :param failed: the exceptions, which are offline.
     """
     with closing(connect("OVN_Southbound")) as southbound:
-        (monitors,) = native_rows(southbound, _OFFLINE)
-        unchecked = [
-            row for row in monitors if CheckedBackend(row["logical_port"], row["ip"], row["port"]) not in failed
-        ]
-        if not unchecked:
+        (monitors,) = native_rows(southbound, _MONITORS)
+        updates = []
+        for row in monitors:
+            has_failed = CheckedBackend(row["logical_port"], row["ip"], row["port"]) in failed
+            if has_failed != (row["status"] == "offline"):
+                updates.append(_set_status(row["_uuid"], ["offline"] if has_failed else []))
+        if not updates:
             return
-        southbound.transact([{**_FORGET, "where": [["_uuid", "==", ["uuid", row["_uuid"]]]]} for row in unchecked])
+        southbound.transact(updates)
     with closing(connect("OVN_Northbound")) as northbound:
         wait_for_statuses(northbound, "sb", lambda: connect("OVN_Southbound"))
+
+
+def _set_status(monitor: str, status: list[str]) -> Operation:
+    return {"op": "update", "table": "Service_Monitor", "where": by_uuid(monitor), "row": {"status": ["set", status]}}
 
 
 def wait_for_statuses(northbound: Client, level: str, southbound: Callable[[], Client]) -> None:

@@ -131,6 +131,16 @@ def test_backends_that_have_never_started_answer_in_the_copy(new_site: Site) -> 
     assert not is_reachable(new_site, "packets")
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("answer_by", ["simulation", "packets"])
+def test_failed_backend_beside_one_that_has_never_started(new_site: Site, answer_by: str) -> None:
+    web_1 = [["logical_port", "==", "web-1"]]
+    new_site.sb.transact({"op": "update", "table": "Service_Monitor", "where": web_1, "row": {"chassis_name": STANDBY}})
+    task = {"remotes": new_site.sb.remotes, "nb_remotes": new_site.nb.remotes, "timeout": TIMEOUT}
+    result = run_module("reachability", {**task, "expectations": [WEBSITE], "answer_by": answer_by}, warnings=True)
+    assert {port for check in result["checks"] for port in check["delivered_to"]} == {"web-2"}
+
+
 def backends_that_health_names(site: Site) -> list[str]:
     results = observed(site, "unchecked", "ports")
     report = HealthReport()
