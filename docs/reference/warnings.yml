@@ -27,7 +27,7 @@
     port_group_not_in_switch: OVN skips a rule in a switch where one of its port groups has no port.
     port_group_lost: The Southbound lacks members of a port group, so its ACLs have no effect. The `health` playbook reports this too.
     port_without_binding: OVN ignores a port.
-    removed_row_in_use: A rule still names a removed address set, port group or meter.
+    removed_row_in_use: A rule still names a removed or renamed address set, port group or meter.
     route_repeated: ovn-northd writes an existing route twice.
     router_port_without_addresses: A switch sends no packets to its router.
     routes_not_learned: This OVN release cannot learn routes under role-based access control.

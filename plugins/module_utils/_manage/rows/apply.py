@@ -165,6 +165,10 @@ def _plan_checked(
     current.warnings += warnings
     if present and step.changed:
         _check_addresses(client, desired.entity.table, step, current)
+    if present and current.row and step.before.get("name") != step.after.get("name"):
+        from .removal import check_rename
+
+        check_rename(client, desired, current)
     if present and not current.row and desired.entity.similar and not desired.additional:
         from .similar_rows import similar_rows
 

@@ -71,6 +71,13 @@ def check_removal(client: Client, desired: Desired, current: Current) -> None:
     current.warnings += warnings(client, removed)
 
 
+def check_rename(client: Client, desired: Desired, current: Current) -> None:
+    """Warn about the rows that still use the old name. For them, the row is gone."""
+    row = current.row
+    if row is not None and desired.entity.database == "OVN_Northbound":
+        current.warnings += warnings(client, {row.uuid: Removed(desired.entity.table, row.values["name"])})
+
+
 def router_ports(client: Client, uuid: str) -> dict[str, Removed]:
     """Return the ports of a router by uuid."""
     ports = [(Ref("Logical_Router_Port"), port) for port in _references(client, "Logical_Router", uuid, "ports")]

@@ -111,10 +111,13 @@ def test_disabled_router_with_a_static_mac_binding(bench: Bench) -> None:
     ],
 )
 def test_set_in_a_match(bench: Bench, module: str, args: dict[str, Any], match: str) -> None:
-    bench.module(module, args)
+    uuid = bench.module(module, args)["uuid"]
     bench.module("logical_switch", {"name": "lan"})
     rule = {"direction": "to-lport", "priority": 1, "match": match, "action": "drop"}
     bench.module("acl", {"switch": "lan", **rule})
+    (text,) = _texts(bench.module(module, {"uuid": uuid, "name": "renamed"}, warnings=True))
+    assert f'"{args["name"]}": is still used by 1 matches' in text
+    bench.module(module, {"uuid": uuid, "name": args["name"]})
     (text,) = _texts(bench.module(module, {"name": args["name"], "state": "absent"}, warnings=True))
     assert f'"{args["name"]}": is still used by 1 matches' in text
     assert match in text
