@@ -76,6 +76,48 @@ def test_row_moves_to_another_owner_and_back(site: Site, key: str) -> None:
     assert compiled(site) == before
 
 
+def owning(name: str, *groups: str) -> dict[str, Any]:
+    """A document with port groups, whose address set changes with them."""
+    address_set = {"name": name, "external_ids": {"groups": " ".join(groups)}}
+    return {"address_sets": [address_set], "port_groups": [{"name": group} for group in groups]}
+
+
+@pytest.mark.parametrize(
+    "groups",
+    [
+        {"a": ["one", "two"], "b": [], "c": ["three"]},
+        {"a": ["one"], "b": ["two", "three"], "c": []},
+        {"a": ["one", "two"], "b": ["three"], "c": []},
+        {"a": [], "b": ["one"], "c": ["two", "three"]},
+    ],
+)
+def test_new_owner_has_other_changes(site: Site, groups: dict[str, list[str]]) -> None:
+    runs = RepositoryRuns(site.nb, site.sb, site.directory)
+    first = {"a": owning("a", "one"), "b": owning("b", "two"), "c": owning("c", "three")}
+    runs.documents = first
+    runs.apply()
+    before = {row["name"]: row["_uuid"] for row in site.nb.rows("Port_Group")}
+
+    runs.documents = {owner: owning(owner, *names) for owner, names in groups.items()}
+    runs.apply(only_own=False)
+    assert {row["name"]: row["_uuid"] for row in site.nb.rows("Port_Group")} == before
+    runs.drift()
+
+    runs.undo(*(owner for owner in first if runs.documents[owner] != first[owner]), only_own=False)
+    runs.documents = first
+    runs.drift()
+
+
+def test_exchange_of_rows_is_refused(site: Site) -> None:
+    runs = RepositoryRuns(site.nb, site.sb, site.directory)
+    runs.documents = {"a": owning("a", "one"), "b": owning("b", "two")}
+    runs.apply()
+
+    runs.documents = {"a": owning("a", "two"), "b": owning("b", "one")}
+    runs.apply(only_own=False, fails="move those of one owner in each run")
+    assert len(site.nb.rows("Port_Group")) == 2
+
+
 def test_task_notices_a_group_that_ovn_northd_has_lost(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """The daemon is busy until the task waits for it. Only some releases then lose the group."""
     site.nb.ctl("--wait=sb", "ls-add", "main", "--", "lsp-add", "main", "db-1", "--", "pg-add", "servers", "db-1")
@@ -106,3 +148,17 @@ def test_unchanged_task_notices_a_lost_group(site: Site) -> None:
     is_lost = not site.sb.rows("Port_Group")
     assert not result["changed"]
     assert any("inc-engine/recompute" in text for text in warning_texts(result)) is is_lost
+
+
+def test_unchanged_apply_notices_a_lost_group(site: Site) -> None:
+    runs = RepositoryRuns(site.nb, site.sb, site.directory)
+    runs.documents = {"blue": with_row({"logical_switches": [SWITCH]}, "port_groups")}
+    runs.apply(wait="sb")
+    runs.apply(wait="sb")
+    assert runs.repeated == []
+
+    site.northd.pause()
+    site.sb.transact({"op": "delete", "table": "Port_Group", "where": []})
+    runs.apply(wait="sb")
+    site.northd.resume()
+    assert runs.repeated == ["port_group_lost"] * (max(suites()) >= "25.09")

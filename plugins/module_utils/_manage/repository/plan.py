@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import product
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, OvsdbError, SchemaMismatch
+from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, OvsdbError, SchemaMismatch, few
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.staged import RowsByTable, StagedClient
 from ..._ovn.network.rows import PORTS, marked_by
@@ -27,6 +27,10 @@ _REUSED = ("Port_Group",)  # some releases of ovn-northd lose a group that one t
 _UNSETTLED = Diagnostic(
     "documents_conflict", "", "another document of this run changes its rows again, so the next run will find a change"
 )
+
+
+class RemovedLater(Conflict):
+    """A document lists rows of another owner, whose later plan removes them."""
 
 
 class RepositoryPlan:
@@ -133,7 +137,7 @@ class RepositoryPlan:
     def verify(self, documents: Sequence[OwnerDocument]) -> None:
         """Compare documents with the final state if an owner that they depend on was planned after them."""
         for document in documents:
-            if self.errors:
+            if not all(isinstance(error, RemovedLater) for error in self.errors.values()):
                 return
             order = list(self.changes)
             later = set(order[order.index(document.owner) + 1 :])
@@ -142,6 +146,7 @@ class RepositoryPlan:
 
     def _verify(self, document: OwnerDocument) -> None:
         change = self.changes[document.owner]
+        removed = self._removed_by_others(change)  # the next plan of the document reuses its nodes
         self.restart_timeout(self.staged)
         try:
             final = document.apply(self.staged, Record(), check=True)
@@ -151,10 +156,23 @@ class RepositoryPlan:
 
         change.warnings = [warning for warning in change.warnings if warning not in change.peer_warnings]
         change.warnings += final.peer_warnings
-        if final.outcome.changes and change.outcome.changes:
-            change.warnings.append(_UNSETTLED)
-        elif final.outcome.changes:
+        if not final.outcome.changes:
+            return
+        if not change.outcome.changes:
             self._stage(document)
+        elif removed:
+            self.errors[document.owner] = RemovedLater(
+                f"another document of this run removes rows that this one lists: {few(removed)}",
+                remedy="if two owners exchange rows, move those of one owner in each run",
+            )
+        else:
+            change.warnings.append(_UNSETTLED)
+
+    def _removed_by_others(self, change: OwnerChange) -> list[str]:
+        """Return the paths of the document's rows that the transaction deletes."""
+        deleted = self.staged.deleted
+        nodes = change.outcome.plans[-1].document
+        return [node.path for node in nodes if node.row and node.row.uuid in deleted[node.kind.entity.table]]
 
 
 def _rows_of_others(by_owner: Mapping[str, RowsByTable], owner: str) -> RowsByTable:
@@ -163,14 +181,30 @@ def _rows_of_others(by_owner: Mapping[str, RowsByTable], owner: str) -> RowsByTa
 
 
 def plan_in_any_order(new_plan: Callable[[], RepositoryPlan], documents: Sequence[OwnerDocument]) -> RepositoryPlan:
-    """Plan all documents. If that fails, start with the failed ones, whose addresses others may have chosen."""
+    """Plan all documents. If that fails, try another order."""
     plan = new_plan()
     plan.add(documents)
     plan.verify(documents)
     if plan.errors and plan.changing:
         reordered = new_plan()
-        reordered.add(sorted(documents, key=lambda document: document.owner not in plan.errors))
+        reordered.add(_better_order(documents, plan.errors))
         reordered.verify(documents)
         plan = plan if reordered.errors else reordered
     plan.check_unchanged()
     return plan
+
+
+def _better_order(documents: Sequence[OwnerDocument], errors: Mapping[str, OvsdbError]) -> list[OwnerDocument]:
+    """Start with the failed documents, whose addresses others may have chosen.
+
+    Those that take over rows come last. They came before the owners of these rows, so their order is reversed.
+    """
+    first, middle, last = [], [], []
+    for document in documents:
+        if isinstance(errors.get(document.owner), RemovedLater):
+            last.append(document)
+        elif document.owner in errors:
+            first.append(document)
+        else:
+            middle.append(document)
+    return [*first, *middle, *reversed(last)]

@@ -45,6 +45,10 @@ class TopologyOutcome:
             changes += plan.changes
         return changes
 
+    def existing_rows(self, table: str) -> set[str]:
+        """Return the uuids of the document's rows in a table that were there before."""
+        return {node.row.uuid for node in self.plans[-1].document if node.row and node.kind.entity.table == table}
+
     def diff(self) -> tuple[Tree, Tree]:
         """Return the changes as a diff: before and after."""
         names: dict[str, str] = {}
@@ -110,12 +114,13 @@ def apply_source(
         from ..effects.ineffective import wait_for_effect
 
         warnings = wait_for_effect(client, newest, wait, southbound, written, warnings, current.reported_next_hops)
+    outcome = TopologyOutcome(plans, warnings, written)
     if wait != "none" and southbound and not check:
         from ..effects.ineffective import unchanged_group_warnings
 
-        groups = {node.row.uuid for node in plans[-1].document if node.row and node.kind.entity.table == "Port_Group"}
-        warnings += unchanged_group_warnings(client, southbound, groups - written.get("Port_Group", set()))
-    return TopologyOutcome(plans, warnings, written)
+        groups = outcome.existing_rows("Port_Group") - written.get("Port_Group", set())
+        outcome.warnings += unchanged_group_warnings(client, southbound, groups)
+    return outcome
 
 
 @dataclass

@@ -18,7 +18,7 @@ from ..._manage.topology.ownership.journal import time_of
 from ..._manage.topology.ownership.managed_elsewhere import places
 from ..manage_document import result_of
 from .next_hops import changed_next_hops
-from .side_effects import lost_failovers, undone_manual_edits
+from .side_effects import lost_failovers, lost_groups, undone_manual_edits
 from .task import RepositoryTask
 
 Result = dict[str, Any]
@@ -41,7 +41,7 @@ def review(task: RepositoryTask) -> Result:
         _check_backups(task, plan)
     result = {**_described(task, plan), **_compared_digests(task, plan)}
     result["next_hops"] = [] if task.params["undo"] else list(changed_next_hops(task, plan))
-    side_effects = lost_failovers(task, plan)
+    side_effects = [*lost_failovers(task, plan), *lost_groups(task, plan)]
     if not task.params["undo"]:
         side_effects += undone_manual_edits(task, plan)
     result["side_effects"] = [warning.to_result() for warning in side_effects]

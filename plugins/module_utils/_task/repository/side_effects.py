@@ -1,16 +1,21 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Warn about what a run does beyond its documents: it undoes manual edits, or ends the failover of a router."""
+"""Warn about what a run does beyond its documents: it undoes manual edits, or ends the failover of a router.
+
+Also warn about what it leaves broken.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import closing, suppress
+from functools import partial
 
 from ..._base.diagnostic import Diagnostic
 from ..._base.errors import OvsdbError, few
 from ..._base.ovsdb.client import Client, Select
+from ..._manage.effects.ineffective import unchanged_group_warnings
 from ..._manage.repository.plan import RepositoryPlan
 from ..._manage.topology.document.nodes import BACKUP
 from ..._manage.topology.history.manual_edits import undone_edits
@@ -37,6 +42,19 @@ def undone_manual_edits(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[
         if edits := list(undone_edits(plan.changes[owner].outcome.plans[-1], wanted)):
             remedy = "to keep it, add it to the document or to ovn_managed_elsewhere"
             yield Diagnostic("manual_edit_undone", owner, f"this change undoes a manual edit: {few(edits)}", remedy)
+
+
+def lost_groups(task: RepositoryTask, plan: RepositoryPlan) -> list[Diagnostic]:
+    """Warn about lost port groups that the run leaves as they are. The wait after the write checks the others."""
+    if task.params["wait"] == "none":
+        return []
+    groups: set[str] = set()
+    for change in plan.changes.values():
+        groups |= change.outcome.existing_rows("Port_Group")
+    for change in plan.changes.values():
+        groups -= {row.uuid for row in change.outcome.changes}
+    task.restart_timeout(task.client)
+    return unchanged_group_warnings(task.client, partial(southbound, task.params), groups)
 
 
 def lost_failovers(task: RepositoryTask, plan: RepositoryPlan) -> list[Diagnostic]:

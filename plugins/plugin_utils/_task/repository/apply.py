@@ -119,7 +119,9 @@ class ApplyRun:
 
     def _review(self) -> Result:
         digest = ",".join(names_in(self._settings.digest))
-        planned = self._site.plan("review", self._settings.diff, digest=digest, **self._options())
+        planned = self._site.plan(
+            "review", self._settings.diff, digest=digest, wait=self._settings.wait, **self._options()
+        )
         for warning in report.abandoned_owners(self._site.run, planned):
             self._site.host.add_warning(warning, in_answer=True)
         report.check_plans(planned, "ovn_apply_digest")
