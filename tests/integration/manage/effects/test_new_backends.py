@@ -141,6 +141,18 @@ def test_failed_backend_beside_one_that_has_never_started(new_site: Site, answer
     assert {port for check in result["checks"] for port in check["delivered_to"]} == {"web-2"}
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("answer_by", ["simulation", "packets"])
+def test_explanation_is_of_the_site_as_it_is(new_site: Site, answer_by: str) -> None:
+    """The backends reply in the sandbox, but the load balancer of the site drops the packet."""
+    vip = apply(new_site, SHOP)["load_balancers"]["website"]["addresses"][0]
+    new_site.sb.ctl("lsp-bind", "cr-shop-to-uplink", ACTIVE)
+    task = {"remotes": new_site.sb.remotes, "nb_remotes": new_site.nb.remotes, "timeout": TIMEOUT}
+    question = {"from": "internet", "to": vip, "protocol": "tcp", "destination_port": PORT, "answer_by": answer_by}
+    result = run_module("path_info", {**task, **question}, warnings=True)
+    assert result["cause"]["code"] == "no_backend"
+
+
 def backends_that_health_names(site: Site) -> list[str]:
     results = observed(site, "unchecked", "ports")
     report = HealthReport()

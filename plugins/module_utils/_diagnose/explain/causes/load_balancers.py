@@ -30,6 +30,13 @@ def passed_balancer_has_no_backend(path: ConnectionPath) -> Iterator[Fault]:
         yield cause
 
 
+def backends_only_reply_in_the_sandbox(path: ConnectionPath) -> Iterator[Fault]:
+    """Yield the cause if all backends are offline. The sandbox has started those that have never run on the site."""
+    cause = without_backend(path, path.trace) if path.connects else None
+    if cause:
+        yield cause
+
+
 def without_backend(path: ConnectionPath, trace: PacketTrace) -> Optional[Fault]:
     """Return the cause if a load balancer has no backend for a packet."""
     balancer = path.targets.balancer

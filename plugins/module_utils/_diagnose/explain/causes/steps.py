@@ -67,6 +67,7 @@ _STEPS_OF_THE_REQUEST = (
     _Step(drops.receiver_is_missing),
     _Step(drops.other_port_has_the_address),
     _Step(drops.flow_drops_request),
+    _Step(load_balancers.backends_only_reply_in_the_sandbox, despite_reply=True),
     # Where it leaves OVN
     _Step(network_rules.uplink_hides_the_source),
     _Step(physical.exit_is_unusable),
