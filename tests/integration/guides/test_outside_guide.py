@@ -37,6 +37,10 @@ def _site(directory: Path) -> Iterator[Site]:
     for document in ({"logical_switches": [WEB], "logical_routers": [EDGE]}, *documents):
         run_module("topology", {"remotes": site.nb.remotes, "document": document})
     site.settle()
+    # From 26.09, backends are offline until they have started.
+    site.sb.transact({"op": "update", "table": "Service_Monitor", "where": [], "row": {"status": ["set", []]}})
+    for dummy in range(2):  # ovn-northd can read the first request before the status
+        site.settle()
     yield site
     site.stop()
 

@@ -12,6 +12,7 @@ import subprocess
 import tarfile
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.guides.tutorial import blocks_of
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible, run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, ROOT
@@ -45,7 +46,8 @@ def _site(directory):
     run_module("scratch_site", {"directory": str(directory / "scratch"), "state": "absent"})
 
 
-def test_playbooks_with_the_example_repository(directory, site):
+def test_playbooks_with_the_example_repository(directory, site, monkeypatch):
+    install("25.03", monkeypatch)  # older releases cause a warning
     repository = shutil.copytree(ROOT / "examples/repository", directory / "repository")
     playbook, commands = (
         next(block.text for block in BLOCKS if words in block.text).replace("~/scratch", str(site))

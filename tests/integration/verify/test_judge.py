@@ -21,7 +21,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows import advice
+from ansible_collections.northbound.ovn.plugins.module_utils._base import diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addressing import Request
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.packet import PORTED
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdict import (
@@ -56,7 +56,7 @@ RELEASES = [os.environ["RELEASE"]] if os.environ.get("RELEASE") else list(suites
 
 @pytest.fixture(name="court")
 def _court(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Judge]:
-    monkeypatch.setattr(advice, "SHOWN", 1000)  # a task only counts further warnings, and the judge needs their texts
+    monkeypatch.setattr(diagnostic, "SHOWN", 1000)  # a task only counts further warnings; the judge needs their texts
     court = Judge(directory, RELEASE)
     yield court
     court.stop()

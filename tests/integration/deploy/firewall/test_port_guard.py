@@ -151,7 +151,7 @@ class Host:
             check=False,
         )
         assert done.returncode == 0, done.stdout + done.stderr
-        return done.stdout
+        return done.stdout + done.stderr
 
     def unguarded(self) -> bool:
         """Return what daemon_info reports about the rules."""
@@ -368,7 +368,7 @@ def test_chassis_that_a_run_with_limit_adds(host: Host, directory: Path) -> None
     (directory / "ssh").chmod(0o755)
     unreachable = {"c2": {"ansible_connection": "ssh", "ansible_ssh_executable": str(directory / "ssh")}}
     output = host.deploy(directory, "--limit=h1,h2", ovn_central=central | unreachable, ovn_chassis=old | new)
-    assert output.count("c2 does not refuse the chassis of this run at its databases: it is unreachable.") == 1
+    assert output.count("c2: may not refuse the chassis of this run at its databases: it is unreachable.") == 1
     assert "h2" not in host.deploy(directory, ovn_central=central, ovn_chassis=old | new), (
         "a run without --limit includes all hosts"
     )

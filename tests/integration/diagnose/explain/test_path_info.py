@@ -423,7 +423,7 @@ FAULTS = {
     "a route whose BFD session is down": Breakage(
         "bfd_down",
         ("lr-route-del edge", "--bfd lr-route-add edge 0.0.0.0/0 192.0.2.254 edge-public"),
-        ("lr-route-del edge", "lr-route-add edge 0.0.0.0/0 192.0.2.254"),
+        ("lr-route-del edge", "--all destroy BFD", "lr-route-add edge 0.0.0.0/0 192.0.2.254"),
         ("BFD session",),
         OUTSIDE,
     ),

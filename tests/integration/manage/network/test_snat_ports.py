@@ -12,10 +12,11 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
-from ansible_collections.northbound.ovn.tests.support.programs import schemas, suites
+from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, suites
 from ansible_collections.northbound.ovn.tests.support.traffic.guest_lab import WEB, WORLD, Lab
 from ansible_collections.northbound.ovn.tests.support.traffic.guests import System
 
+NEWEST = list(suites().values())[-1]
 FORWARDED = 50000
 OFFICE = {
     "name": "office",
@@ -37,7 +38,7 @@ DOWNLOAD = "printf 'GET / HTTP/1.0\\n\\n' | busybox nc -w 3 -p $1 $0 80"
 @pytest.fixture(name="site")
 def _site(directory):
     with ExitStack() as stack:
-        nb, sb = (Ovsdb(directory, schemas(name)[0]) for name in ("ovn-nb", "ovn-sb"))
+        nb, sb = (Ovsdb(directory, oldest_and_newest(name)[1], suite=NEWEST) for name in ("ovn-nb", "ovn-sb"))
         stack.callback(nb.stop)
         stack.callback(sb.stop)
         add_site(sb)

@@ -213,9 +213,8 @@ def test_function_in_use(ports: Bench) -> None:
 def test_wrong_input(ports: Bench) -> None:
     for number in (0, 256, -1):
         ports.refused(MODULE, {**FW, "id": number}, f"id: {number} is not allowed", "1 to 255", code="invalid_value")
-    ports.refused(
-        MODULE, {"name": "fw"}, "id, inport, outport: needed to create Network_Function 'fw'", code="invalid_value"
-    )
+    needed = "id, inport" if ports.has("26.09") else "id, inport, outport"
+    ports.refused(MODULE, {"name": "fw"}, f"{needed}: needed to create Network_Function 'fw'", code="invalid_value")
     ports.refused(
         MODULE,
         {**FW, "inport": "nowhere"},

@@ -55,6 +55,8 @@ class Family:
             return ["named-uuid", self._kept_row(base)]
         if "enum" in base:
             return base["enum"][1][0] if isinstance(base["enum"], list) else base["enum"]
+        if base["type"] == "uuid":
+            return ["named-uuid", "row0"]
         integer = min(number, base.get("maxInteger", number))
         return {"string": f"n{number}", "integer": integer, "real": 1.0, "boolean": True}[base["type"]]
 

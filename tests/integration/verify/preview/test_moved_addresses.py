@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.network_databases import team
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
@@ -18,7 +19,9 @@ def preview(before: dict[str, Any], after: dict[str, Any]) -> dict[str, Any]:
     return run_module("topology_preview", {"base_document": before, "document": after}, warnings=True)
 
 
-def test_swap_of_floating_ips() -> None:
+def test_swap_of_floating_ips(monkeypatch: pytest.MonkeyPatch) -> None:
+    install("25.03", monkeypatch)  # older releases also let packets from UDP port 53 pass
+
     def shop(blue: str, green: str) -> dict[str, Any]:
         workloads = {
             "blue": {"floating_ip": blue, "groups": ["web"]},

@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, team
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
@@ -63,8 +64,9 @@ def test_address_that_no_router_leads_to(answer_by: str) -> None:
 
 
 @pytest.fixture(name="site")
-def _site() -> Iterator[Site]:
+def _site(monkeypatch: pytest.MonkeyPatch) -> Iterator[Site]:
     site = Site(Path(tempfile.mkdtemp(prefix="nb-", dir="/tmp")), list(suites())[-1])
+    install(site.release, monkeypatch)
     yield site
     site.stop()
     shutil.rmtree(site.directory)
@@ -115,7 +117,7 @@ def test_proof_covers_an_offline_backend(site: Site, backends: list[str]) -> Non
     shop["uplink"] = {**shop["uplink"], "chassis": ["gw1"]}
     run_module("network", {**Networks(site.nb, site.sb).remotes, **shop}, warnings=True)
     site.settle()
-    offline = {"where": [["logical_port", "==", "db-1"]], "row": {"status": "offline"}}
+    offline = {"where": [["logical_port", "==", "db-1"]], "row": {"status": "offline", "chassis_name": "gw1"}}
     site.sb.transact({"op": "update", "table": "Service_Monitor", **offline})
     nbctl(site, "--wait=sb sync")
     nbctl(site, "--wait=sb sync")

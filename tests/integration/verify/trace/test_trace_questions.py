@@ -24,6 +24,7 @@ from ansible_collections.northbound.ovn.tests.support.traffic.fabric import Fabr
 Result = dict[str, Any]
 DATA = Path(__file__).parent / "questions"
 UNBOUND = "is bound to no chassis"  # the comparison respects this limit
+UNFOLLOWED = "the simulation cannot follow the packet"  # the trace ends before the port that has the destination
 
 
 @pytest.fixture(name="fabric", scope="module", params=suites())
@@ -111,9 +112,13 @@ def test_every_question(fabric: Fabric) -> None:
         "reachability", {**fabric.options, "expectations": [entry for entry, _result in asked]}, fails=UNMET
     )["checks"]
     wrong = []
+    unfollowed = 0
     for (entry, result), check in zip(asked, checks, strict=True):
         ports = [output["port"] for output in result["delivered_to"]]
-        if (check["verdict"], check["delivered_to"]) != (result["verdict"], ports) and not result["load_balancing"]:
+        if check["verdict"] == "unknown" and UNFOLLOWED in check["summary"]:
+            unfollowed += 1
+        elif (check["verdict"], check["delivered_to"]) != (result["verdict"], ports) and not result["load_balancing"]:
             wrong.append(f"{entry}: reachability says {check['summary']}, and trace says {result['summary']}")
     assert not wrong, "\n".join(wrong)
     assert len(checks) >= 100
+    assert unfollowed <= len(checks) // 10

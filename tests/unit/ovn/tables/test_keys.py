@@ -30,7 +30,7 @@ _STALE = {"use_parallel_build": "22.03", "use_logical_dp_groups": "22.06"}
 UNDOCUMENTED = {
     "event": "ovn-northd has always read it; documented since 26.09",
     "install_ls_lb_from_router": "ovn-northd reads it",
-    "ipsec_*": "ovn-controller passes all of them on since 26.09",
+    "ipsec_*": "ovn-controller passes all of them on; documented since 26.09",
     "ipsec_encapsulation": "ovn-controller reads it",
     "ipsec_forceencaps": "ovn-controller reads it",
     "lsp_learn_fdb": "replaced lsp_learn_mac in 26.03.2; documented since 26.09",
