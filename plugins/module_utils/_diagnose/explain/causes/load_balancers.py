@@ -32,7 +32,9 @@ def passed_balancer_has_no_backend(path: ConnectionPath) -> Iterator[Fault]:
 
 def backends_only_reply_in_the_sandbox(path: ConnectionPath) -> Iterator[Fault]:
     """Yield the cause if all backends are offline. The sandbox has started those that have never run on the site."""
-    cause = without_backend(path, path.trace) if path.connects else None
+    if not (path.trace.is_stopped and path.connects):
+        return
+    cause = without_backend(path, path.trace)
     if cause:
         yield cause
 
