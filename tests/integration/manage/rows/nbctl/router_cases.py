@@ -143,7 +143,9 @@ ROUTES = Family(
             _route(options={"ecmp_symmetric_reply": True}),
             given=_PORT,
         ),
-        Case(f"--override-connected {_ROUTE}", _route(options={"override-connected": True}), given=_PORT),
+        Case(
+            f"--override-connected {_ROUTE}", _route(options={"override-connected": True}), given=_PORT, since="26.09"
+        ),
         Case(f"--may-exist {_ROUTE}", _route(), given=(*_PORT, _ROUTE)),
         Case(
             "--may-exist lr-route-add edge 10.9.0.0/16 192.0.2.253",

@@ -62,7 +62,8 @@ def _only_in(dump: Tables, other: Tables) -> list[tuple[str, Row]]:
 
 @pytest.mark.needs_sid
 def test_every_case_has_a_release() -> None:
-    nowhere = {str(case) for case in CASES} - {str(case) for release, case in PAIRS}
+    available = {str(case) for case in CASES if case.since <= max(suites())}
+    nowhere = available - {str(case) for release, case in PAIRS}
     assert not nowhere, "no release has these commands with these options"
 
 
