@@ -74,8 +74,11 @@ def check_removal(client: Client, desired: Desired, current: Current) -> None:
 def check_rename(client: Client, desired: Desired, current: Current) -> None:
     """Warn about the rows that still use the old name. For them, the row is gone."""
     row = current.row
-    if row is not None and desired.entity.database == "OVN_Northbound":
-        current.warnings += warnings(client, {row.uuid: Removed(desired.entity.table, row.values["name"])})
+    if row is None or desired.entity.database != "OVN_Northbound":
+        return
+    old_name = row.values.get("name")  # some tables keep it in external_ids, where no rule can use it
+    if old_name:
+        current.warnings += warnings(client, {row.uuid: Removed(desired.entity.table, old_name)})
 
 
 def router_ports(client: Client, uuid: str) -> dict[str, Removed]:
