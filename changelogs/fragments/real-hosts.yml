@@ -6,6 +6,8 @@ bugfixes:
   - On Enterprise Linux, ``deploy`` no longer reports a change of ``system-id.conf`` after each start of Open vSwitch.
   - With SELinux, the databases also start if ``/var/lib/ovn`` belongs to root and already has its label.
   - On Ubuntu 26.04, a scheduled backup no longer flushes all file systems.
+  - With the kernel datapath, the ``record_connections`` playbook no longer misses connections of workloads on a host that has connections of its own.
+    Record again before you enforce rules that were proposed from an earlier recording.
 minor_changes:
   - The ``ovn_controller`` role and the ``deploy`` and ``health`` playbooks warn about a gateway chassis that can lose its network at boot, because it reaches
     the Southbound through an Open vSwitch bridge.

@@ -70,6 +70,14 @@ def test_entries(line: str, found: list[Any]) -> None:
     assert [tuple(one)[1:] for one in connections(f"{line}\n", ZONES)] == found
 
 
+@pytest.mark.parametrize("end", [",mark=1", ",protoinfo=(state=ESTABLISHED)"])
+def test_connection_of_the_host_before_that_of_a_workload(end: str) -> None:
+    """The kernel also lists the connections of the host itself, without a zone."""
+    of_host = "tcp,orig=(src=192.0.2.1,dst=192.0.2.2,sport=50000,dport=22),reply=(src=192.0.2.2,dst=192.0.2.1)"
+    table = f"{of_host}{end}\n{TCP},zone=8,protoinfo=(state=TIME_WAIT)\n"
+    assert list(connections(table, ZONES)) == [TrackedConnection("web-1", "tcp", "10.1.0.11", "10.2.0.11", 5432)]
+
+
 def test_many_peers() -> None:
     found = {
         TrackedConnection("web-1", "tcp", f"client-{number}", "10.1.0.11", 443): (str(number), str(number))

@@ -23,12 +23,11 @@ _MOST = 50000  # and for all of them
 _IDLE = 9  # parts of the time without work for each part with it
 _EPHEMERAL = 32768  # the first port that Linux uses for clients
 _ENTRY = re.compile(
-    r"^(?P<protocol>\w+),"
+    r"(?P<protocol>\w+),"
     r"orig=\(src=(?P<source>[^,]+),dst=(?P<destination>[^,)]+)"
     r"(?:,sport=(?P<from>\d+),dport=(?P<port>\d+)|,id=\d+,type=(?P<type>\d+),code=\d+)?\),"
     r"reply=\(src=(?P<server>[^,]+),dst=[^,)]+(?:,sport=(?P<served>\d+),dport=\d+)?[^)]*\)"
-    r"(?:,\w+=[^,]+)*?,zone=(?P<zone>\d+)(?:.*\bstate=(?P<state>\w+))?",
-    re.MULTILINE,
+    r"(?:,\w+=[^,]+)*?,zone=(?P<zone>\d+)(?:.*\bstate=(?P<state>\w+))?"
 )
 
 
@@ -149,7 +148,10 @@ def connections(text: str, zones: Mapping[str, str]) -> Iterator[TrackedConnecti
 
     :param zones: the logical ports by the number of their zone.
     """
-    for entry in _ENTRY.finditer(text):
+    for line in text.splitlines():
+        entry = _ENTRY.match(line)
+        if not entry:  # the connections of the host itself have no zone
+            continue
         port = zones.get(entry["zone"])
         if port is None or (entry["state"] or "").startswith("SYN"):  # without an answer yet
             continue
