@@ -75,14 +75,15 @@ lab:
         says: ["PROBLEM  h2: VNI 10: broadcasts do not reach 10.208.1.42. Restart ovn-frr-zebra"]
         repair: "bridge fdb del 02:00:00:00:00:77 dev evpn-vx10 dst 10.208.1.42 self"
 
+      # ovn-controller removes this entry at the next change in the fabric. A repair of the switch must therefore not come just before it.
+      - name: workload on two hosts
+        host: h2
+        cause: "bridge fdb add 02:00:00:00:01:11 dev evpn-lo10 master static"
+        says: ["warning  VNI 10: h1 and h2 announce 02:00:00:00:01:11"]
+        repair: "bridge fdb del 02:00:00:00:01:11 dev evpn-lo10 master || ! bridge fdb show dev evpn-lo10 | grep 02:00:00:00:01:11"
+
       - name: VNI that no switch has
         host: t1
         cause: ip link set dev vxlan10 down
         says: ["warning  h1, h2: VNI 10: no switch of the fabric has announced it"]
         repair: ip link set dev vxlan10 up
-
-      - name: workload on two hosts
-        host: h2
-        cause: "bridge fdb add 02:00:00:00:01:11 dev evpn-lo10 master static"
-        says: ["warning  VNI 10: h1 and h2 announce 02:00:00:00:01:11"]
-        repair: "bridge fdb del 02:00:00:00:01:11 dev evpn-lo10 master"
