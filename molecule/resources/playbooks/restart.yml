@@ -20,6 +20,24 @@
     - name: Wait for sshd and systemd
       ansible.builtin.import_tasks: ../tasks/booted.yml
 
+# A chassis that boots before the Southbound has no flows until its next attempt to connect.
+- name: Wait until the chassis have installed their flows
+  hosts: ovn_chassis
+  gather_facts: false
+  tasks:
+    - name: Wait for the connection to the Southbound
+      ansible.builtin.command: ovn-appctl -t ovn-controller connection-status
+      register: lab_connection
+      changed_when: false
+      until: lab_connection.stdout == "connected"
+      retries: 180
+      delay: 1
+
+    - name: Wait for the flows
+      ansible.builtin.command: ovn-nbctl --timeout=180 --wait=hv sync
+      changed_when: false
+      delegate_to: "{{ groups['ovn_central'][0] }}"
+
 - name: Verify that the deployment is healthy after the restart
   ansible.builtin.import_playbook: ../../../playbooks/health.yml
 
