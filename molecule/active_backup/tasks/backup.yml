@@ -20,10 +20,14 @@
   changed_when: true
   delegate_to: h1
 
-- name: Write immediately
+- name: Write as soon as the restarted server listens
   northbound.ovn.logical_switch:
     name: after-kill
     wait: sb
+  register: lab_write
+  until: lab_write.failure.code | default('') != 'connect_failed'
+  retries: 60
+  delay: 1
 
 - name: Stop Pacemaker, and with it the backup server
   ansible.builtin.systemd_service:
