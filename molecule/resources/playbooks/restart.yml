@@ -21,22 +21,28 @@
       ansible.builtin.import_tasks: ../tasks/booted.yml
 
 # A chassis that boots before the Southbound has no flows until its next attempt to connect.
-- name: Wait until the chassis have installed their flows
+- name: Wait until the chassis have connected
   hosts: ovn_chassis
   gather_facts: false
   tasks:
     - name: Wait for the connection to the Southbound
       ansible.builtin.command: ovn-appctl -t ovn-controller connection-status
       register: lab_connection
-      changed_when: false
+      changed_when: false # the command only reads
       until: lab_connection.stdout == "connected"
       retries: 180
       delay: 1
 
+- name: Wait until the chassis have installed their flows
+  hosts: ovn_central[0]
+  gather_facts: false
+  module_defaults:
+    group/northbound.ovn.nb: "{{ lab_nb }}"
+  tasks:
     - name: Wait for the flows
-      ansible.builtin.command: ovn-nbctl --timeout=180 --wait=hv sync
-      changed_when: false
-      delegate_to: "{{ groups['ovn_central'][0] }}"
+      northbound.ovn.sync:
+        wait: hv
+        timeout: 180
 
 - name: Verify that the deployment is healthy after the restart
   ansible.builtin.import_playbook: ../../../playbooks/health.yml
