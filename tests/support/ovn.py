@@ -5,6 +5,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
@@ -137,6 +139,16 @@ class Site:
     def settle(self, wait: str = "sb") -> None:
         """Wait until ovn-northd, or with `hv` also the chassis, have processed the Northbound."""
         self.nb.ctl(f"--wait={wait}", "sync")
+
+    @contextmanager
+    def unchanged(self) -> Iterator[None]:
+        """Wait until the daemons have finished their own writes, then expect a block to write to neither database."""
+        # ovn-northd reports one round in the Northbound while it may still write to the Southbound.
+        for _round in range(2):
+            self.settle("hv")
+        before = self.nb.stamp(), self.sb.stamp()
+        yield
+        assert (self.nb.stamp(), self.sb.stamp()) == before, "a database has changed"
 
     def until(self, port: str, column: str, value: object) -> None:
         """Wait until a column of a port binding has a value, in the form of the protocol."""

@@ -145,11 +145,11 @@ def test_guests_reach_each_other(host: Hypervisor, nb: Ovsdb) -> None:
 def test_name_that_is_refused(host: Hypervisor) -> None:
     """The text of a user is a name, or an error that stops the start of the guest."""
     host.guest("vif3.0", ADDRESSES["vm-3"])
-    stamp = host.ovs.stamp()
+    wait_for(lambda: host.ovs.rows("Bridge"), "ovn-controller has created br-int")
     for name in (None, '"vm-3"', "vm-3 -- add-br x", "$(id)", "a/b"):
         if name is not None:
             (host.backend / "vifname").write_text(name)
         done = host.script(XEN, "online", "type_if=vif")
         assert (done.returncode, "vifname" in done.stderr) == (1, True), done
-    assert host.ovs.stamp() == stamp
+    assert [row["name"] for row in host.ovs.rows("Interface")] == ["br-int"]
     assert not (host.backend / "hotplug-status").exists()

@@ -72,7 +72,6 @@ def test_example(node: Site, tmp_path: Path) -> None:
         "OVN_NB_DB": node.nb.unix,
         "OVN_SB_DB": node.sb.unix,
     }
-    before = node.nb.stamp(), node.sb.stamp()
     command = [
         "ansible-playbook",
         ROOT / "examples/ovn-kubernetes/read.yml",
@@ -81,10 +80,10 @@ def test_example(node: Site, tmp_path: Path) -> None:
         "-e",
         "receiver=shop_db-0",
     ]
-    done = subprocess.run(
-        command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
-    )
+    with node.unchanged():
+        done = subprocess.run(
+            command, cwd=tmp_path, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
+        )
     assert done.returncode == 0, done.stdout + done.stderr
     assert "shop_db-0" in done.stdout
     assert "flowchart" in done.stdout
-    assert (node.nb.stamp(), node.sb.stamp()) == before

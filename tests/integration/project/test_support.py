@@ -9,7 +9,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, late_chassis, northd
+from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, Site, late_chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, schema_dirs, schemas, suites
@@ -75,6 +75,20 @@ def test_complete_deployment(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
     finally:
         chassis.stop()
         daemon.stop()
+
+
+def test_writes_to_a_running_site_are_noticed(directory: Path) -> None:
+    site = Site(directory, next(iter(suites())))
+    try:
+        site.nb.ctl("ls-add", "web", "--", "lsp-add", "web", "web-1")
+        with site.unchanged():
+            site.nb.ctl("ls-list")
+        with pytest.raises(AssertionError, match="has changed"), site.unchanged():
+            site.nb.ctl("set", "NB_Global", ".", "external_ids:note=written")
+        with pytest.raises(AssertionError, match="has changed"), site.unchanged():
+            site.sb.ctl("chassis-add", "hv1", "geneve", "192.0.2.1")
+    finally:
+        site.stop()
 
 
 def test_programs_and_schemas_of_each_release(directory: Path) -> None:

@@ -51,6 +51,7 @@ def test_wait_for_northd(ovn: Daemon, nb: Ovsdb, sb: Ovsdb) -> None:
 
 
 def test_check_mode_writes_nothing(ovn: Daemon, nb: Ovsdb, sb: Ovsdb) -> None:
+    nb.ctl("--wait=hv", "sync")  # ovn-northd writes to the Northbound, too
     stamp = nb.stamp()
     result = run("sync", nb, sb, {"wait": "sb"}, check=True)
     assert (result["changed"], result["nb_cfg"]) == (False, None)

@@ -146,12 +146,11 @@ def test_placement(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     install(NEWEST, monkeypatch)
     site = running_site(directory)
     try:
-        before = site.nb.stamp(), site.sb.stamp()
         options = {"fail_on": ["chassis"], "chassis": ["gw1"], "only": ["edge"]}
-        running = run_module(
-            "failure_test", {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, **options}, fails=UNMET
-        )
-        assert (site.nb.stamp(), site.sb.stamp()) == before
+        with site.unchanged():
+            running = run_module(
+                "failure_test", {"remotes": site.sb.remotes, "nb_remotes": site.nb.remotes, **options}, fails=UNMET
+            )
     finally:
         site.stop()
     stored = run_module(

@@ -270,12 +270,11 @@ def running(site: Site) -> list[str]:
 
 def test_ovn_trace_ends_with_the_task(site: Site, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TMPDIR", str(directory))
-    stamps = site.sb.stamp(), site.nb.stamp()
-    check(site, expect("allow", WEB, DB, 80))
-    check(site, expect("deny", WEB, DB, 80), fails=UNMET)
+    with site.unchanged():
+        check(site, expect("allow", WEB, DB, 80))
+        check(site, expect("deny", WEB, DB, 80), fails=UNMET)
     wait_for(lambda: running(site) == [], "ovn-trace has ended")
     assert list(directory.iterdir()) == []
-    assert (site.sb.stamp(), site.nb.stamp()) == stamps
 
 
 @pytest.mark.slow

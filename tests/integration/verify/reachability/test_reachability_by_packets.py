@@ -248,15 +248,14 @@ def test_running_site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
             },
         )
         site.nb.ctl("--wait=sb", "set", "NB_Global", ".", "options:enable_chassis_nb_cfg_update=false")
-        before = site.nb.stamp(), site.sb.stamp()
         options = {
             "remotes": site.sb.remotes,
             "nb_remotes": site.nb.remotes,
             "answer_by": "packets",
             "executable": ovn_trace(NEWEST),
         }
-        found = run_module("reachability", {**options, "expectations": [expect("allow", WEB, "db-1", 5432)]})
-        assert (site.nb.stamp(), site.sb.stamp()) == before
+        with site.unchanged():
+            found = run_module("reachability", {**options, "expectations": [expect("allow", WEB, "db-1", 5432)]})
         site.sb.ctl("chassis-add", "h3", "geneve", "192.0.2.203", "--", "lsp-bind", "db-1", "h3")
     finally:
         site.stop()

@@ -490,7 +490,6 @@ def test_several_routers(site: Site) -> None:
 
 
 def test_nothing_is_written(site: Site) -> None:
-    stamps = site.sb.stamp(), site.nb.stamp()
     args = {**options(site), "from": "web-1", "to": "db-1"}
-    assert run_module("trace_info", args, check=True) == run_module("trace_info", args)
-    assert (site.sb.stamp(), site.nb.stamp()) == stamps
+    with site.unchanged():
+        assert run_module("trace_info", args, check=True) == run_module("trace_info", args)
