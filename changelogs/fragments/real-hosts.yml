@@ -8,6 +8,7 @@ bugfixes:
   - On Ubuntu 26.04, a scheduled backup no longer flushes all file systems.
   - With the kernel datapath, the ``record_connections`` playbook no longer misses connections of workloads on a host that has connections of its own.
     Record again before you enforce rules that were proposed from an earlier recording.
+  - On a busy host, the ``ovsdb_schema`` module no longer fails with a crash of ``ovsdb-client`` when it tests the conversion on a copy.
 minor_changes:
   - The ``ovn_controller`` role and the ``deploy`` and ``health`` playbooks warn about a gateway chassis that can lose its network at boot, because it reaches
     the Southbound through an Open vSwitch bridge.

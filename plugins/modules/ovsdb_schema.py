@@ -144,6 +144,7 @@ def convert_a_copy(module: AnsibleModule, db: Database, file: str) -> None:
             module.run_command,
             module.get_bin_path("ovsdb-server", required=True),
             folder,
+            db.name,
             file,
             module.params["timeout"],
         )

@@ -15,10 +15,11 @@ from ..._base.untrusted_files import read_text
 from .member import run_tool
 
 
-def rehearse(run: Run, program: str, directory: str, schema: str, timeout: int) -> None:
-    """Start a server for the file `copy` in `directory`, convert it, and stop the server."""
+def rehearse(run: Run, program: str, directory: str, database: str, schema: str, timeout: int) -> None:
+    """Start a server for the file `copy` in `directory`, convert its database, and stop the server."""
     control, socket, pid_file = (f"{directory}/{name}" for name in ("ctl", "sock", "pid"))
     quiet = ["-vsyslog:off", "-vconsole:off", "-vfile:off"]
+    client = ["ovsdb-client", "-t", str(timeout)]
     try:
         run_tool(
             run,
@@ -33,7 +34,9 @@ def rehearse(run: Run, program: str, directory: str, schema: str, timeout: int) 
                 f"{directory}/copy",
             ],
         )
-        run_tool(run, ["ovsdb-client", "-t", str(timeout), "convert", f"unix:{socket}", schema])
+        # A new server answers its first request before _Server lists the database, and then `convert` crashes.
+        run_tool(run, [*client, "wait", f"unix:{socket}", database, "added"])
+        run_tool(run, [*client, "convert", f"unix:{socket}", schema])
     finally:
         _stop(run, control, pid_file)
 

@@ -32,6 +32,14 @@ case "$*" in *ovnnb_db.sock*)
     esac
 esac
 """
+# The server stalls before its first requests, as on a busy host: its log is a pipe that stays full for a while.
+STALL = """
+mkfifo "$0.log"
+(sleep 2; cat) <"$0.log" >/dev/null 2>&1 &
+exec 3>"$0.log"
+dd if=/dev/zero of="$0.log" oflag=nonblock 2>/dev/null
+set -- "$@" --log-file="$0.log" -vovsdb_server:file:info
+"""
 
 
 def version(path: Path) -> str:
@@ -55,15 +63,16 @@ def has(host: DatabaseHost) -> str:
     ).strip()
 
 
-def servers() -> list[str]:
-    """Return the temporary servers that are still running. There must be none."""
-    return run("pgrep", "-f", "^[^ ]*ovsdb-server .*/ovsdb-schema-", check=False).split()
+def wait_until_no_server_is_left() -> None:
+    """Wait for the end of all temporary servers, including those of tests that run at the same time."""
+    search = ("pgrep", "-f", "^[^ ]*ovsdb-server .*/ovsdb-schema-")
+    wait_for(lambda: not run(*search, check=False).split(), "the temporary servers have ended")
 
 
-def before_ovsdb_client(script: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Run a shell script before each ovsdb-client of a module."""
-    wrapper = directory / "ovsdb-client"
-    wrapper.write_text(f'#!/bin/sh\n{script}\nexec {program("ovsdb-client")} "$@"\n')
+def before_each(name: str, script: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Run a shell script whenever a module starts the program with this name."""
+    wrapper = directory / name
+    wrapper.write_text(f'#!/bin/sh\n{script}\nexec {program(name)} "$@"\n')
     wrapper.chmod(0o755)
     monkeypatch.setenv("PATH", f"{directory}:{os.environ['PATH']}")
 
@@ -83,7 +92,7 @@ def test_upgrade_from_the_oldest_to_the_newest(host: DatabaseHost) -> None:
     assert planned["diff"] == {"before": {"schema": version(OLD)}, "after": {"schema": version(NEW)}}
     assert "seconds" not in planned
     assert has(host) == version(OLD)
-    assert not servers()
+    wait_until_no_server_is_left()
 
     done = convert(host)
     assert (done["changed"], done["diff"]) == (True, planned["diff"])
@@ -130,7 +139,7 @@ def test_failed_conversion_of_a_copy(host: DatabaseHost, directory: Path) -> Non
         msg = convert(host, strict, check=check, fails="cluster_error")["msg"]
         assert "the conversion of a copy failed, so the database is unchanged" in msg
         assert "to have identical values (web) for index on column" in msg
-        assert not servers()
+        wait_until_no_server_is_left()
     assert has(host) == version(OLD)
     with Rpc(host.socket) as rpc:
         rpc.transact(DB, {"op": "delete", "table": "Logical_Switch", "where": []})
@@ -173,10 +182,17 @@ def test_interrupted_commands_are_repeated(
     host: DatabaseHost, directory: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     host.insert("web")
-    before_ovsdb_client(INTERRUPTIONS, directory, monkeypatch)
+    before_each("ovsdb-client", INTERRUPTIONS, directory, monkeypatch)
     assert convert(host)["changed"] is True
     assert has(host) == version(NEW)
     assert host.module("ovsdb_backup", directory=str(directory / "backups"))["tables"]["Logical_Switch"]["rows"] == 1
+
+
+@pytest.mark.slow
+def test_temporary_server_stalls(host: DatabaseHost, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    before_each("ovsdb-server", STALL, directory, monkeypatch)
+    assert convert(host)["changed"] is True
+    assert has(host) == version(NEW)
 
 
 @pytest.mark.slow
@@ -184,7 +200,8 @@ def test_other_member_converts_during_the_test_of_the_copy(
     host: DatabaseHost, directory: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     other = directory / "other.ovsschema"
-    before_ovsdb_client(
+    before_each(
+        "ovsdb-client",
         f'case "$*" in *" backup "*) {program("ovsdb-client")} convert unix:{host.socket} {other} ;; esac',
         directory,
         monkeypatch,
