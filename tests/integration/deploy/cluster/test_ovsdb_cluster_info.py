@@ -23,6 +23,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import Result, run_
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 SCHEMA = schemas("ovn-nb")[0]
+NO_RESERVE = "only 2 of 3 servers are running. If one more stops"
 
 
 @pytest.fixture(name="hosts")
@@ -40,10 +41,14 @@ def read(host: DatabaseHost, **args: object) -> Result:
     return found
 
 
-def settled(host: DatabaseHost, problems: int, **args: object) -> list[str]:
-    """Wait for a number of problems, and return them."""
-    wait_for(lambda: len(read(host, **args)["problems"]) == problems, f"{problems} problems are reported")
-    return list(read(host, **args)["problems"])
+def wait_for_problems(host: DatabaseHost, *patterns: str) -> None:
+    """Wait until a host reports these problems and no others. Others come and go while members reconnect."""
+
+    def are_reported() -> bool:
+        problems = read(host)["problems"]
+        return len(problems) == len(patterns) and all(map(re.search, patterns, problems))
+
+    wait_for(are_reported, f"{host.raft} reports exactly {patterns}")
 
 
 @pytest.mark.slow
@@ -98,11 +103,9 @@ def test_dead_servers(hosts: list[DatabaseHost]) -> None:
     dead = hosts[2].sid[:4]
     hosts[2].stop()
     for host in hosts[:2]:
-        problems = settled(host, 2)
-        assert re.search(
-            rf"{dead} at {hosts[2].raft} (was last heard from \d+ ms ago|does not respond)\. ", problems[0]
+        wait_for_problems(
+            host, rf"{dead} at {hosts[2].raft} (was last heard from \d+ ms ago|does not respond)\. ", NO_RESERVE
         )
-        assert "only 2 of 3 servers are running. If one more stops" in problems[1]
     (gone,) = [
         text
         for text in read(hosts[0], remotes=[host.remote for host in hosts])["problems"]
@@ -121,9 +124,9 @@ def test_dead_servers(hosts: list[DatabaseHost]) -> None:
 def test_leader_reports_a_hanging_server(hosts: list[DatabaseHost]) -> None:
     assert hosts[2].server
     hosts[2].server.pause()
-    assert "was last heard from " in settled(hosts[0], 2)[0]
+    wait_for_problems(hosts[0], "was last heard from ", NO_RESERVE)
     hosts[2].server.resume()
-    assert settled(hosts[0], 0) == []
+    wait_for_problems(hosts[0])
 
 
 @pytest.mark.slow
@@ -226,8 +229,7 @@ def test_member_with_inconsistent_data(hosts: list[DatabaseHost]) -> None:
     follower.start()
     with Rpc(leader.socket) as rpc:
         rpc.transact(DB, {"op": "delete", "table": "Logical_Switch", "where": []})
-    (problem,) = settled(follower, 1)
-    assert "(ovsdb error: inconsistent data). Remove it with northbound.ovn.remove_member" in problem
+    wait_for_problems(follower, r"\(ovsdb error: inconsistent data\)\. Remove it with northbound.ovn.remove_member")
     follower.appctl("cluster/leave", DB)
     wait_for(lambda: leader.status().count(" at tcp:") == 2, "the member has left")
 
