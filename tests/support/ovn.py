@@ -140,6 +140,12 @@ class Site:
         """Wait until ovn-northd, or with `hv` also the chassis, have processed the Northbound."""
         self.nb.ctl(f"--wait={wait}", "sync")
 
+    def settle_ports(self, *ports: str) -> None:
+        """Wait until new ports have their flows. A chassis can be up to date before it has claimed them."""
+        for port in ports:
+            self.until(port, "up", True)
+        self.settle("hv")
+
     @contextmanager
     def unchanged(self) -> Iterator[None]:
         """Wait until the daemons have finished their own writes, then expect a block to write to neither database."""

@@ -271,7 +271,7 @@ class Selection:
         run_module("topology", {"remotes": self.site.nb.remotes, "document": document}, warnings=True)
         self._wire = Wire({"sink": ovs})
         self._vswitchd = control(ovs.directory)
-        self.site.settle("hv")
+        self.site.settle_ports(*ports)
 
     def wrong(self) -> Iterator[tuple[str, str]]:
         """Send all packets, and return the matches that select another one than they say, with what happened."""

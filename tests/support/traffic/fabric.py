@@ -50,7 +50,9 @@ class Fabric:
         for name, names in plan["places"].items():
             for port in names:
                 self.site.plug(name, port)
-        self.site.settle("hv")
+        # A local port is never up, and an older release lacks the ports of the later documents.
+        ordinary = {row["name"] for row in self.site.nb.rows("Logical_Switch_Port") if row["type"] == ""}
+        self.site.settle_ports(*ordinary.intersection(ports))
         wait_for(
             lambda: all(row["status"] == "offline" for row in self.site.sb.rows("Service_Monitor")),
             "the health checks have failed",

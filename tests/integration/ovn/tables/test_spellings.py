@@ -233,7 +233,7 @@ def _site(request: pytest.FixtureRequest, session_directory: Path) -> Iterator[S
         run_module("topology", {"remotes": site.nb.remotes, "document": NETWORK}, warnings=True)
         site.add("h1")
         site.plug("h1", "web-1")
-        site.settle("hv")
+        site.settle_ports("web-1")
         yield site
     finally:
         site.stop()
