@@ -52,8 +52,7 @@ def count_flows(site: Site, network: dict[str, Any]) -> int:
     """Apply a network, and return the number of flows on the chassis."""
     remotes = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}
     run_module("network", {**network, **remotes, "wait": "hv"}, warnings=True)
-    site.until("web-1", "up", True)
-    site.settle("hv")
+    site.settle_ports("web-1")
     bridge = f"unix:{site.chassis['h1'].directory}/br-int.mgmt"
     return int(run(program("ovs-ofctl"), "dump-aggregate", bridge).rpartition("flow_count=")[2])
 

@@ -162,9 +162,7 @@ def _site() -> Iterator[Site]:
             ports += [workload["port"] for workload in result["workloads"].values()]
         for port in ports:
             site.plug("hv1", port)
-        for port in ports:
-            site.until(port, "up", True)
-        site.settle("hv")
+        site.settle_ports(*ports)
         yield site
     finally:
         site.stop()

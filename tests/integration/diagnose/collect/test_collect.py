@@ -189,8 +189,7 @@ def test_large_load_balancer(directory: Path, stack: ExitStack, monkeypatch: pyt
             "lb-add", f"large-{number}", f"10.96.0.{number}:80", backends, "--", "ls-lb-add", "web", f"large-{number}"
         )
     site.plug("h1", "web-1")
-    site.until("web-1", "up", True)
-    site.settle("hv")
+    site.settle_ports("web-1")
     for variable in ("OVN_RUNDIR", "OVS_RUNDIR", "OVN_LOGDIR", "OVS_LOGDIR"):
         monkeypatch.setenv(variable, str(chassis.directory))
     files = run_module("evidence_fetch", {"roles": ["chassis"]})["files"]

@@ -234,8 +234,7 @@ def test_senders_outside(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
         'lsp-set-addresses mail "02:00:00:00:02:01 192.0.2.50"',
     )
     site.plug("gw1", "mail")
-    site.until("mail", "up", True)
-    site.settle("hv")
+    site.settle_ports("mail")
     for start, end, places in (
         ("internet", "192.0.2.20", ["gw1", "hv1"]),
         ("198.51.100.7", "web-2", ["gw1", "hv1"]),

@@ -288,8 +288,7 @@ def test_bound_and_not_up(site: Site) -> None:
 def test_bound_to_another_chassis_than_requested(site: Site) -> None:
     nbctl(site, "ls-add web", "lsp-add web web-1")
     site.plug("hv1", "web-1")
-    site.until("web-1", "up", True)
-    site.settle("hv")
+    site.settle_ports("web-1")
     site.chassis["hv1"].controller.pause()
     nbctl(site, "lsp-set-options web-1 requested-chassis=hv2")
     check_reason(
@@ -356,8 +355,7 @@ def test_virtual_ports(site: Site) -> None:
         "lsp-set-options alone virtual-ip=10.1.0.6",
     )
     site.plug("hv1", "vm1")
-    site.until("vm1", "up", True)
-    site.settle("hv")
+    site.settle_ports("vm1")
     check_reason(
         site.sb,
         "vip",
