@@ -390,7 +390,7 @@ def test_changelog_lists_everything() -> None:
     releases = load_yaml((ROOT / "changelogs/changelog.yaml").read_text())["releases"]
     for kind, pattern in [*KINDS.items(), ("filter", "plugins/filter/*.yml")]:
         for path in ROOT.glob(pattern):
-            if path.is_symlink() or path.name == "plans.py":  # its filters have YAML files
+            if path.is_symlink() or (path.suffix == ".py" and path.with_suffix(".yml").exists()):  # documented there
                 continue
             if kind == "role" and "\n  main:" not in path.read_text():  # an internal role
                 continue
