@@ -164,7 +164,7 @@ def _check_keys(document: Mapping[Any, Any]) -> None:
     """Report the keys that are not tables, since the diagram omits them."""
     from ansible.utils.display import Display
     from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-    from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few, printable
+    from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few, printable
     from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS
     from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import BACKUP
 

@@ -93,7 +93,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 quick_start()
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.conntrack import (
     UnreadableConntrack,
     record,

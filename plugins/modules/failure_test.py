@@ -192,8 +192,8 @@ import time
 from contextlib import ExitStack
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._task.copied_network import (
     find_programs,
     schema,

@@ -275,7 +275,7 @@ from contextlib import closing
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.one_network import read_northbound
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.overview import overview
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.read import (
@@ -305,7 +305,7 @@ def main() -> None:
                 return BindingStates(client, scope.names.keys())
         except InvalidValue:
             raise
-        except OvsdbError as e:
+        except TaskError as e:
             warn(
                 module,
                 [

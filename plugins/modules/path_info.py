@@ -371,7 +371,8 @@ from contextlib import ExitStack, closing
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, TaskError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.causes.sync import SyncState
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.ends.islands import islands_of_connection
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.explain import explain
@@ -472,7 +473,7 @@ def _result(module: AnsibleModule) -> dict[str, Any]:
 def _result_or_wrong_option(module: AnsibleModule) -> dict[str, Any]:
     try:
         return _result(module)
-    except OvsdbError as e:
+    except TaskError as e:
         if e.option:
             e.results["option"] = e.option
         e.results["problem"] = printable(e.problem)

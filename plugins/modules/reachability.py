@@ -429,7 +429,8 @@ quick_start()
 
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import write_file
 from ansible_collections.northbound.ovn.plugins.module_utils._task.expectations import (
     EXPECTATIONS_SPEC,

@@ -268,7 +268,8 @@ from copy import deepcopy
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._task.compare_copies import compare_copies
 from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC, CopyChange
 from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import read

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple
 
-from .errors import counted, few, printable
+from .text import counted, few, printable
 
 SHOWN = 10  # the most lines for one code
 

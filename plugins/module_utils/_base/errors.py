@@ -10,38 +10,17 @@ An error is a record. Programs read its fields, and never its message, which is 
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
-FEW = 5
+from .text import printable
+
 INSTALL_LIBRARIES = "apt-get install -y python3-openvswitch python3-netaddr"
-# All control characters except tabs and line breaks, and those that change the direction of a text.
-_CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
 
 
-def few(names: Iterable[str], limit: int = FEW) -> str:
-    """Join the first names of a long list."""
-    listed = list(names)
-    shown = ", ".join(listed[:limit])
-    if len(listed) > limit:
-        return f"{shown} and {len(listed) - limit} more"
-    return shown
-
-
-def counted(number: int, noun: str) -> str:
-    """Return a number with its noun."""
-    return f"1 {noun}" if number == 1 else f"{number:,} {noun}s"
-
-
-def printable(text: str) -> str:
-    """Replace the characters with which a text of a database or host could hide or imitate lines of a terminal."""
-    return _CONTROL.sub("\N{REPLACEMENT CHARACTER}", text)
-
-
-class OvsdbError(Exception):
-    """Base of all errors; `code` never changes and is in snake case.
+class TaskError(Exception):
+    """Base of all errors that fail a task; `code` never changes and is in snake case.
 
     :param problem: what is wrong.
     :param option: where the user has written the wrong value, such as `switch` or `subnets.web.cidr`.
@@ -106,7 +85,7 @@ class OvsdbError(Exception):
         }
 
 
-class ConnectFailed(OvsdbError):
+class ConnectFailed(TaskError):
     """No suitable server was found; `transient` is false if a retry cannot help."""
 
     code = "connect_failed"
@@ -138,67 +117,67 @@ class ConnectionLost(ConnectFailed):
     code = "connection_lost"
 
 
-class Timeout(OvsdbError):
+class Timeout(TaskError):
     """The deadline passed."""
 
     code = "timeout"
 
 
-class SchemaMismatch(OvsdbError):
+class SchemaMismatch(TaskError):
     """The server lacks a database, table or column, or its type differs."""
 
     code = "schema_mismatch"
 
 
-class InvalidValue(OvsdbError):
+class InvalidValue(TaskError):
     """A value is not valid; nothing was sent."""
 
     code = "invalid_value"
 
 
-class NotFound(OvsdbError):
+class NotFound(TaskError):
     """A referenced row does not exist."""
 
     code = "not_found"
 
 
-class Ambiguous(OvsdbError):
+class Ambiguous(TaskError):
     """Several rows have the given name."""
 
     code = "ambiguous"
 
 
-class Conflict(OvsdbError):
+class Conflict(TaskError):
     """The state of an existing row does not allow the change."""
 
     code = "conflict"
 
 
-class GuardFailed(OvsdbError):
+class GuardFailed(TaskError):
     """The condition of a `wait` was not met: rows have changed since they were read."""
 
     code = "guard_failed"
 
 
-class ConstraintViolation(OvsdbError):
+class ConstraintViolation(TaskError):
     """The server rejected a value, a duplicate in an index, or a number of rows."""
 
     code = "constraint_violation"
 
 
-class ReferentialViolation(OvsdbError):
+class ReferentialViolation(TaskError):
     """A row is still referenced, or a reference is dangling."""
 
     code = "referential_violation"
 
 
-class PermissionDenied(OvsdbError):
+class PermissionDenied(TaskError):
     """The server's role-based access control denied the operation."""
 
     code = "permission_denied"
 
 
-class TransactionFailed(OvsdbError):
+class TransactionFailed(TaskError):
     """The server rejected the transaction for another reason."""
 
     code = "transaction_failed"
@@ -211,7 +190,7 @@ def reading_from(remote: str) -> Iterator[None]:
         yield
     except (AttributeError, LookupError, RecursionError, TypeError, ValueError) as e:
         problem = f"{type(e).__name__}: {e}" if isinstance(e, (AttributeError, LookupError, TypeError)) else str(e)
-        raise OvsdbError(
+        raise TaskError(
             f"{remote} does not respond like an OVSDB server",
             remedy=f"check the address and port: {problem}",
             remote=remote,

@@ -19,7 +19,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .._base.errors import OvsdbError
+from .._base.errors import TaskError
 from .._base.program.run import PATIENCE, Run, run_checked
 from .._deploy.ovs.tunnels import peer
 from .probe.switch import Bridges
@@ -70,7 +70,7 @@ def _read_database(run: Run, db: str) -> tuple[dict[str, str], list[Tunnel]]:
     command += ["--", "--columns=external_ids", "list", "Open_vSwitch"]
     command += ["--", "--columns=name,external_ids", "list", "Port"]
     command += ["--", "--columns=name,ofport,type", "list", "Interface"]
-    roots, ports, interfaces = (json.loads(line)["data"] for line in run_checked(run, command, OvsdbError).splitlines())
+    roots, ports, interfaces = (json.loads(line)["data"] for line in run_checked(run, command, TaskError).splitlines())
     keys = {}
     for (external_ids,) in roots:
         keys = _map(external_ids)
@@ -104,7 +104,7 @@ class TunnelTest:
         self._measured = [tunnel for tunnel in self._tunnels if tunnel.peer in chosen]
 
     def _ofctl(self, command: str, argument: str) -> str:
-        return run_checked(self._run, [*_OFCTL, command, self._bridge, argument], OvsdbError)
+        return run_checked(self._run, [*_OFCTL, command, self._bridge, argument], TaskError)
 
     def _source(self, kind: int) -> str:
         return (b"\x02" + self._number.to_bytes(4, "big") + bytes([kind])).hex(":")
@@ -147,7 +147,7 @@ class TunnelTest:
         flows = "\n".join(self._flows(seconds))
         if flows:
             run_checked(
-                lambda command: self._run(command, data=flows), [*_OFCTL, "add-flows", self._bridge, "-"], OvsdbError
+                lambda command: self._run(command, data=flows), [*_OFCTL, "add-flows", self._bridge, "-"], TaskError
             )
         # the userspace datapath drops the first packet to a host, and sends an ARP request instead
         self._send(self._tunnels, _UNCOUNTED)
@@ -183,7 +183,7 @@ class TunnelTest:
         try:
             # the first pass over the counters of the datapath may have begun before the last packet
             for dummy in range(2):
-                run_checked(self._run, ["ovs-appctl", "--timeout=20", "revalidator/wait"], OvsdbError)
+                run_checked(self._run, ["ovs-appctl", "--timeout=20", "revalidator/wait"], TaskError)
             flows = self._ofctl("dump-flows", f"table=0,{self._cookie}/-1")
         finally:
             self._ofctl("del-flows", f"table=0,{self._cookie}/-1")

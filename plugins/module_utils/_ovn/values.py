@@ -14,7 +14,8 @@ from datetime import date
 from functools import lru_cache
 from typing import Any, NamedTuple, Optional
 
-from .._base.errors import InvalidValue, printable
+from .._base.errors import InvalidValue
+from .._base.text import printable
 from .tables.forms import BOOLEANS
 
 _LONGEST = 10000  # entries of a list; Kubernetes stores no longer ones

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.diagnostic import Diagnostic
-from .._base.errors import InvalidValue, OvsdbError
+from .._base.errors import InvalidValue, TaskError
 from .._verify.reachability.expect import Check
 from .._verify.reachability.outcomes import Observe, Tools
 from .._verify.reachability.rule import PACKETS, SIMULATION, Observation, is_unavailable
@@ -86,7 +86,7 @@ class _Copy:
     def _noted(self) -> Iterator[None]:
         try:
             yield
-        except OvsdbError as e:
+        except TaskError as e:
             if self.is_needed or not is_unavailable(e, self._deadline):
                 raise
             self.reason = e.message

@@ -18,7 +18,7 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.address_ranges import AddressRanges
-from .._base.errors import ConnectFailed, InvalidValue, OvsdbError
+from .._base.errors import ConnectFailed, InvalidValue, TaskError
 from .._base.ovsdb.client import Client
 from .._base.program.daemons import Daemons
 from .._ovn.slice.change import RowVersions, slices_of_change
@@ -86,7 +86,7 @@ def compare_copies(
         try:
             return ConnectionChanges(before, after, params["limit"], deadline, packets), networks
         except TooLarge as e:
-            raise OvsdbError(f"the networks are too large to compare: {e}") from e
+            raise TaskError(f"the networks are too large to compare: {e}") from e
 
 
 def _before_and_after(

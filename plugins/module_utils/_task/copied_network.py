@@ -17,10 +17,11 @@ from typing import NamedTuple, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.diagnostic import Diagnostic
-from .._base.errors import InvalidValue, OvsdbError, few
+from .._base.errors import InvalidValue, TaskError
 from .._base.ovsdb.client import Client, Select
 from .._base.ovsdb.remotes import host_name_in
 from .._base.program.daemons import Daemons
+from .._base.text import few
 from .._deploy.cluster.member import run_tool
 from .._diagnose.collect.served import serve
 from .._ovn.slice.northbound import NorthboundSlice
@@ -289,7 +290,7 @@ def read_learned_routes(module: AnsibleModule, northbound: Client, has_site: boo
         try:
             with closing(southbound_of(module.params)) as client:
                 return learned_routes(client)
-        except OvsdbError as e:
+        except TaskError as e:
             why = f"check sb_remotes: {e.message}"
     if routers:
         message = f"connections that use learned routes of {few(routers)} are not compared"

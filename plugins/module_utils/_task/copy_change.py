@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any, NamedTuple, Optional
 
-from .._base.errors import InvalidValue, OvsdbError
+from .._base.errors import InvalidValue, TaskError
 from .._base.ovsdb.client import Client
 from .._manage.network.allocation.chassis import ChassisNetworks
 from .._manage.network.apply import Guards, apply_network
@@ -89,7 +89,7 @@ class CopyChange:
     def _named(self) -> Iterator[None]:
         try:
             yield
-        except OvsdbError as e:
+        except TaskError as e:
             e.add_context(self._option)
             raise
 

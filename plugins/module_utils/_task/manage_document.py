@@ -18,7 +18,7 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.diagnostic import Diagnostic
-from .._base.errors import ConnectFailed, InvalidValue, OvsdbError
+from .._base.errors import ConnectFailed, InvalidValue, TaskError
 from .._base.ovsdb.client import Client
 from .._manage.repository.parsed import ParsedDocument
 from .._manage.rows.expected import ExpectedRows
@@ -70,7 +70,7 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
     )
     try:
         yield record
-    except OvsdbError as e:
+    except TaskError as e:
         if record.backup_file:
             e.results["backup_file"] = record.backup_file
         if record.is_written:

@@ -13,7 +13,7 @@ from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 
-from .._base.errors import INSTALL_LIBRARIES, OvsdbError, Timeout
+from .._base.errors import INSTALL_LIBRARIES, TaskError, Timeout
 from .time_limit import WorkTooLong, limit_work
 
 TOO_DEEP = "an option has too many dictionaries or lists inside each other; check its value"
@@ -30,7 +30,7 @@ def guarded(module: AnsibleModule, work: Callable[[], dict[str, Any]]) -> None:
         module.fail_json(msg=str(e), failure=Timeout(str(e)).failure())
     except RecursionError:
         module.fail_json(msg=TOO_DEEP)
-    except OvsdbError as e:
+    except TaskError as e:
         if e.warnings:  # only in a `WarningModule`, which small modules do not import
             module.diagnostics += e.warnings
         module.fail_json(msg=e.message, failure=e.failure(), **e.results)

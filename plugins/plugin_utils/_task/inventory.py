@@ -143,11 +143,11 @@ class RowInventory(BaseInventoryPlugin, Constructable, Cacheable):
 def _explained(path: str, read: Callable[[], list[Row]]) -> list[Row]:
     """Call `read`, and name the inventory file in errors."""
     try:
-        from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import OvsdbError
+        from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import TaskError
 
         try:
             return read()
-        except OvsdbError as e:
+        except TaskError as e:
             raise AnsibleParserError(f"{path}: {e.message}") from e
     except ImportError as e:
         raise AnsibleParserError(

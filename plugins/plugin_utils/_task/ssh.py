@@ -13,9 +13,10 @@ import shlex
 import subprocess
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectFailed, InvalidValue, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectFailed, InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.schema import Schema
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 
 JUMP = "/usr/local/libexec/ovn/jump.py"
 _AS_ROOT = 'test "$(id -u)" = 0 || exec sudo -n "$@"; exec "$@"'

@@ -10,7 +10,8 @@ from functools import wraps
 from typing import Any
 
 from ansible.errors import AnsibleFilterError
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import OvsdbError, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import TaskError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 
 try:
     # Since ansible-core 2.19, which has this function, only texts of playbooks are templates.
@@ -44,7 +45,7 @@ def returns_text(function: Callable[..., Any]) -> Callable[..., Any]:
     def marked(*args: Any, **options: Any) -> Any:
         try:
             return untrusted(function(*args, **options))
-        except OvsdbError as e:
+        except TaskError as e:
             raise AnsibleFilterError(e.message) from None
 
     return marked

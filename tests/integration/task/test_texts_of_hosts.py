@@ -10,7 +10,7 @@ import json
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy
 from ansible_collections.northbound.ovn.tests.support.hostile import CORES, Trap, play
@@ -134,7 +134,7 @@ def test_notes_of_a_plan(directory: Path, core: Path) -> None:
 
 def test_messages_of_modules() -> None:
     """Ansible prints errors and warnings as they are."""
-    assert OvsdbError("port a\x1b[2K\r: not found\tin\nweb").message == "port a\ufffd[2K\ufffd: not found\tin\nweb"
+    assert TaskError("port a\x1b[2K\r: not found\tin\nweb").message == "port a\ufffd[2K\ufffd: not found\tin\nweb"
     assert str(InvalidPolicy("Service a\x1b[2K")) == "Service a\ufffd[2K"
     notices = Notices()
     notices.add("input_without_effect", "without an address", "Service a\x1b[2K")

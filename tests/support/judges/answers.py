@@ -17,7 +17,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network, is_address
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.delivery import deliver
@@ -314,7 +314,7 @@ def _trace(network: Network, tracer: Tracer, request: Request) -> tuple[list[Ver
     try:
         packet = resolve(network, request, tracer.neighbor)
         every = tracer.paths(packet)
-    except OvsdbError as e:
+    except TaskError as e:
         return [], [], str(e)
     return (
         [one.verdict for one in every],

@@ -53,7 +53,8 @@ sys.path.append(str(Path(__file__).absolute().parents[7]))
 async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> None:
     """Send events until ansible-rulebook ends."""
     from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-    from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError, printable
+    from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, TaskError
+    from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
     from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import (
         HIDDEN,
         check_client_files,
@@ -93,7 +94,7 @@ async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> No
             reachable = True
         except InvalidValue as e:
             raise ValueError(f"northbound.ovn.ovsdb: {e.message}") from e
-        except OvsdbError as e:
+        except TaskError as e:
             events = [{"type": "disconnected", "message": e.message}] if reachable else []
             reachable = False
         for event in events:

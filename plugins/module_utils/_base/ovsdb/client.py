@@ -24,10 +24,10 @@ from ..errors import (
     InvalidValue,
     NameNotResolved,
     NotLeader,
-    OvsdbError,
     PermissionDenied,
     ReferentialViolation,
     SchemaMismatch,
+    TaskError,
     Timeout,
     TlsFailed,
     TransactionFailed,
@@ -241,7 +241,7 @@ class Client:
 
         :raises GuardFailed: the condition of a `wait` was not met.
         :raises ConnectionLost: there was no reply; the transaction may have been committed.
-        :raises OvsdbError: the server rejected the transaction; nothing was written.
+        :raises TaskError: the server rejected the transaction; nothing was written.
         """
         connection = self._connected()
         try:
@@ -316,7 +316,7 @@ class Client:
         connection = Connection(remote, deadline, server.address)
         try:
             self._inspect(connection, deadline)
-        except OvsdbError as e:
+        except TaskError as e:
             connection.close()
             plain = remote.startswith("tcp:")
             if not isinstance(e, (ConnectionLost, Timeout) if plain else Timeout):
@@ -384,7 +384,7 @@ def combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
     )
 
 
-def _error(result: dict[str, Any], operation: dict[str, Any], remote: str) -> OvsdbError:
+def _error(result: dict[str, Any], operation: dict[str, Any], remote: str) -> TaskError:
     error = result["error"]
     details = result.get("details", "")
     kind = _ERRORS.get(error, TransactionFailed)

@@ -10,7 +10,7 @@ import time
 from dataclasses import dataclass
 from typing import Any, Callable, Generic, Optional, TypeVar
 
-from ..errors import ConnectFailed, ConnectionLost, GuardFailed, OvsdbError, Timeout
+from ..errors import ConnectFailed, ConnectionLost, GuardFailed, TaskError, Timeout
 from .client import Client
 
 PAUSE = 0.02  # maximum seconds before the second attempt after a conflict; grows with each attempt
@@ -67,7 +67,7 @@ def commit(
                 raise
             except GuardFailed:
                 raise
-            except OvsdbError as e:
+            except TaskError as e:
                 e.add_context(what)
                 e.object = what
                 raise

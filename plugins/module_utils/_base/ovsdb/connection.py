@@ -19,7 +19,7 @@ with contextlib.suppress(ImportError):
     from ovs import poller
     from ovs.stream import Stream
 
-from ..errors import ConnectFailed, ConnectionLost, OvsdbError, Timeout, TlsFailed, reading_from
+from ..errors import ConnectFailed, ConnectionLost, TaskError, Timeout, TlsFailed, reading_from
 from .remotes import Server, host_name_in
 from .schema import check_text
 
@@ -163,7 +163,7 @@ class Connection:
         except Timeout as e:
             self.close()
             raise ConnectFailed(f"cannot connect to {self.server}: no response in time", remote=remote) from e
-        except OvsdbError:
+        except TaskError:
             self.close()
             raise
         if error:
@@ -274,7 +274,7 @@ class Connection:
                             self._in_cluster = row.get("modify", {}).get("connected", self._in_cluster)
                     elif message.get("id") == self._serial and "result" in message:
                         if message.get("error"):
-                            raise OvsdbError(
+                            raise TaskError(
                                 f"{self.remote}: {method} failed: {message['error']}",
                                 remote=self.remote,
                                 details=str(message["error"]),

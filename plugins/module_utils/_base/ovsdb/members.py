@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from contextlib import closing
 from typing import NamedTuple
 
-from ..errors import ConnectFailed, NameNotResolved, NotLeader, OvsdbError
+from ..errors import ConnectFailed, NameNotResolved, NotLeader, TaskError
 from .client import combined
 from .connection import Connection
 from .remotes import Server
@@ -71,7 +71,7 @@ class Poll:
                 row = connection.monitor_database(
                     self._database, ("model", "leader", "schema", "index"), self._deadline
                 )
-        except OvsdbError as e:
+        except TaskError as e:
             return e if isinstance(e, ConnectFailed) else ConnectFailed(e.message, remote=remote)
         if not isinstance(row.get("schema"), str):
             return NotLeader(

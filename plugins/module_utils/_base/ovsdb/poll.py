@@ -9,13 +9,13 @@ import time
 from contextlib import suppress
 from typing import Callable
 
-from ..errors import OvsdbError, Timeout
+from ..errors import TaskError, Timeout
 from .client import Client
 
 POLL = 0.02  # seconds between two reads
 
 
-def wait_until(client: Client, reached: Callable[[], bool], timed_out: Callable[[], OvsdbError]) -> None:
+def wait_until(client: Client, reached: Callable[[], bool], timed_out: Callable[[], TaskError]) -> None:
     """Read repeatedly with `reached` until it returns true.
 
     At the client's deadline, raise the error that `timed_out` returns.

@@ -16,7 +16,7 @@ from contextlib import contextmanager, suppress
 from glob import glob
 from typing import Any, Optional
 
-from ..errors import ConnectFailed, OvsdbError, Timeout
+from ..errors import ConnectFailed, TaskError, Timeout
 from ..ovsdb.connection import Connection
 from ..untrusted_files import open_file, read_text
 from .shell import DaemonFailed, Shell
@@ -43,7 +43,7 @@ _COPY = "in the sandbox"
 PATIENCE = 0.1  # seconds between two checks of the daemons during a wait
 
 
-class NotIsolated(OvsdbError):
+class NotIsolated(TaskError):
     """The daemons would run with privileges in the network of the host."""
 
     code = "not_isolated"
@@ -100,12 +100,12 @@ class Daemons:
         """Mark the errors of the copy as such. If the directory is full or a daemon has ended, raise that instead."""
         try:
             yield
-        except (OSError, OvsdbError) as e:
+        except (OSError, TaskError) as e:
             self._explain(e)
             raise
 
     def _explain(self, error: BaseException) -> None:
-        if not isinstance(error, (OSError, OvsdbError)):
+        if not isinstance(error, (OSError, TaskError)):
             return
         self._check_space(str(error))
         if isinstance(error, OSError):
@@ -224,7 +224,7 @@ class Daemons:
         self._shell.close()
 
 
-def _mark(error: OvsdbError) -> None:
+def _mark(error: TaskError) -> None:
     """Begin a message with the copy, so that it is not taken for one about the site."""
     if _COPY not in error.contexts:
         error.add_context(_COPY)

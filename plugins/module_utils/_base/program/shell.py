@@ -16,7 +16,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Any
 
-from ..errors import OvsdbError
+from ..errors import TaskError
 
 # Starts a shell in a session of its own, in which it gets no signal of a terminal, with two pipes.
 _START = """commands=/proc/self/fd/$1 answers=/proc/self/fd/$2
@@ -37,7 +37,7 @@ _FULL = (os.strerror(errno.ENOSPC), os.strerror(errno.EDQUOT))
 _RESERVE = 1 << 16
 
 
-class DaemonFailed(OvsdbError):
+class DaemonFailed(TaskError):
     """A daemon has ended or does not respond, or has no space for its files."""
 
     code = "daemon_failed"

@@ -5,8 +5,8 @@
 
 from __future__ import annotations
 
-from ..._base.errors import printable
 from ..._base.program.run import Run
+from ..._base.text import printable
 
 _SECONDS = "10"  # for each answer
 _ASK = 'name=$1; shift; { timeout "$0" "$@" || echo "$name has not answered completely" >&2; } | head -c 10000000'

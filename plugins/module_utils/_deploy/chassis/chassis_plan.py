@@ -11,7 +11,8 @@ from contextlib import contextmanager
 from importlib.util import find_spec
 from typing import Any
 
-from ..._base.errors import InvalidValue, printable
+from ..._base.errors import InvalidValue
+from ..._base.text import printable
 from ..._ovn import inside_host, mtu
 from . import dpdk, offload, uplinks
 from .physical_interfaces import Facts, InvalidMapping, fact, interface_names, needed, refuse_unusable

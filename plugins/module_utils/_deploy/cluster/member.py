@@ -13,13 +13,13 @@ from dataclasses import dataclass
 from typing import Any, Optional
 
 from ..._base.addresses import canonical_remote
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.program.run import Run, run_checked
 from ..._base.untrusted_files import read_process, read_text
 from .status import gave_up, parse_status, parse_sync
 
 
-class ClusterError(OvsdbError):
+class ClusterError(TaskError):
     """An operation on a database of this host failed."""
 
     code = "cluster_error"

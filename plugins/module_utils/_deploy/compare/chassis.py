@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import Conflict, OvsdbError
+from ..._base.errors import Conflict, TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.program.run import Run
@@ -83,7 +83,7 @@ def compare(
         )
     except Conflict as e:
         problems.append(e.message)
-    except OvsdbError as e:  # a new host has no Open vSwitch, and a stopped one starts
+    except TaskError as e:  # a new host has no Open vSwitch, and a stopped one starts
         differences.append(Difference(DifferenceKind.FAULT, "Open vSwitch", e.message))
     return ChassisComparison(problems, differences, warnings)
 

@@ -12,7 +12,7 @@ import shutil
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.program.run import Run, run_checked
 from ..._base.untrusted_files import read_text
 from ..chassis import uplinks
@@ -162,7 +162,7 @@ def _in_use(run: Run) -> dict[str, Any]:
 
 
 def _ip(run: Run, *arguments: str) -> Any:
-    return json.loads(run_checked(run, ["ip", "-json", *arguments], OvsdbError) or "[]")
+    return json.loads(run_checked(run, ["ip", "-json", *arguments], TaskError) or "[]")
 
 
 def _resolvers(run: Run) -> list[str]:

@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple, Optional
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.program.run import Run
 from ..._base.untrusted_files import Process, open_file, read_file, read_process, read_text
 from ..cluster.listeners import active_listeners
@@ -42,7 +42,7 @@ _ENGINES = {"docker": "docker", "libpod": "podman"}
 _DESCRIBE = '{{.Name}} {{index .Config.Labels "PODMAN_SYSTEMD_UNIT"}}'
 
 
-class ProcessError(OvsdbError):
+class ProcessError(TaskError):
     """A daemon is running, but its files cannot be read."""
 
     code = "process_error"

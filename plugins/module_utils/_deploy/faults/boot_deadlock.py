@@ -11,9 +11,10 @@ from collections.abc import Iterator
 from typing import Optional
 
 from ..._base.addresses import split_remote, version_of_text
-from ..._base.errors import NameNotResolved, few
+from ..._base.errors import NameNotResolved
 from ..._base.ovsdb.resolver import servers_of
 from ..._base.program.run import Run
+from ..._base.text import few
 from ..._ovn.fault import Code, Fault, Stops
 from ..ovs.controller_status import RESTORE_WAIT, RESTORE_WAIT_MARK, LocalStatus, southbound_remotes
 

@@ -14,10 +14,11 @@ from contextlib import closing
 from dataclasses import dataclass
 from typing import Any, NamedTuple, Optional
 
-from ..._base.errors import ConnectFailed, InvalidValue, Timeout, TlsFailed, printable
+from ..._base.errors import ConnectFailed, InvalidValue, Timeout, TlsFailed
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.program.run import PATIENCE, Run
+from ..._base.text import printable
 from ..._ovn.mtu import limits
 from ..ovs import liveness, tunnels
 from ..ovs.controller_status import (

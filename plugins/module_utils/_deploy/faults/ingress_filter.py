@@ -10,8 +10,8 @@ import os
 import sys
 from collections.abc import Iterator
 
-from ..._base.errors import few
 from ..._base.program.run import Run
+from ..._base.text import few
 from ..._ovn.command import on_host, playbook
 from ..._ovn.fault import Code, Fault, Stops
 

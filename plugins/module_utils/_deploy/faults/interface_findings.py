@@ -9,7 +9,7 @@ import shlex
 from collections.abc import Collection, Iterator, Sequence
 from enum import Enum
 
-from ..._base.errors import few
+from ..._base.text import few
 from ..._ovn.command import Command, on_host, playbook
 from ..._ovn.fault import Code, Fault, Stops
 from ..ovs.controller_status import LocalStatus, Row, integration_bridge, mappings

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from typing import Any, NamedTuple, Union
 
-from ..._base.errors import InvalidValue, OvsdbError
+from ..._base.errors import InvalidValue, TaskError
 from ..._base.program.run import Run, run_checked
 
 Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
@@ -20,7 +20,7 @@ Network = Union[ipaddress.IPv4Network, ipaddress.IPv6Network]
 Rules = dict[tuple[str, str], set[int]]
 
 
-class FirewallError(OvsdbError):
+class FirewallError(TaskError):
     """A command of the firewall failed."""
 
     code = "firewall_error"

@@ -9,10 +9,10 @@ from collections.abc import Mapping, Sequence
 from enum import Enum
 from typing import Any, NamedTuple, Optional
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 
 
-class InstallationFailed(OvsdbError):
+class InstallationFailed(TaskError):
     """A file cannot be written, or systemd refuses a command."""
 
     code = "installation_failed"

@@ -12,7 +12,7 @@ import shutil
 from collections.abc import Iterator, Sequence
 from typing import Any, Optional
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.program.run import Run, run_checked
 
 # Without --table, the programs of iptables load no kernel module.
@@ -35,7 +35,7 @@ _INTERFACE = re.compile(r'(?<!! )-i ([^\s+]+)(?= )|\biif(?:name)? "([^"*]+)"')
 
 def listening(run: Run) -> set[str]:
     """Return the ports on which programs listen, such as 22/tcp."""
-    sockets = run_checked(run, ["ss", "--no-header", "--listening", "--numeric", "--tcp", "--udp"], OvsdbError)
+    sockets = run_checked(run, ["ss", "--no-header", "--listening", "--numeric", "--tcp", "--udp"], TaskError)
     ports = set()
     for line in sockets.splitlines():
         protocol, _state, _received, _sent, local_address, *_rest = line.split()

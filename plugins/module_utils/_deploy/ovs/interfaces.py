@@ -11,7 +11,7 @@ from contextlib import suppress
 from itertools import chain
 from typing import Any
 
-from ..._base.errors import NotFound, OvsdbError
+from ..._base.errors import NotFound, TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.untrusted_files import read_text
 from .vlans import carried
@@ -111,7 +111,7 @@ def refuse_broken(rows: Iterable[Mapping[str, Any]], option: str) -> None:
     """Fail if Open vSwitch cannot use one of the interfaces, which `option` of the module names."""
     for row in rows:
         if row["error"]:
-            raise OvsdbError(
+            raise TaskError(
                 f"Open vSwitch cannot use {row['name']}: {row['error']}",
                 option=option,
                 table="Interface",

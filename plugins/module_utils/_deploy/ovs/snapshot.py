@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Callable
 
-from ..._base.errors import NotFound, OvsdbError, Timeout
+from ..._base.errors import NotFound, TaskError, Timeout
 from ..._base.ovsdb.client import Client, Select, guard
 from ..._base.ovsdb.commit import commit
 from ..._base.ovsdb.poll import wait_until
@@ -148,7 +148,7 @@ def wait_applied(client: Client) -> None:
     select = Select("Open_vSwitch", (), ("next_cfg", "cur_cfg"))
     wanted = client.select(select)[0][0]["next_cfg"]
 
-    def timed_out() -> OvsdbError:
+    def timed_out() -> TaskError:
         return Timeout(
             "ovs-vswitchd did not apply the new configuration in time",
             remedy="check that it is running (systemctl status ovs-vswitchd)",

@@ -10,7 +10,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.program.run import Run
 
 SOURCES = ("ovn", "openvswitch")
@@ -18,7 +18,7 @@ SOURCE_NAME = re.compile(rf"({'|'.join(SOURCES)})(\d+\.\d+)?")  # such as ovn or
 LOCK_TIMEOUT = 600  # seconds; new hosts install updates at their first boot
 
 
-class PackageError(OvsdbError):
+class PackageError(TaskError):
     """A command of the package manager failed."""
 
     code = "package_error"

@@ -14,7 +14,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from ..._base.errors import InvalidValue, OvsdbError
+from ..._base.errors import InvalidValue, TaskError
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text, write_file
 from .files import PEM, fingerprint
@@ -124,5 +124,5 @@ def _usable_fingerprint(run: Run, certificate: str, key: str) -> str:
 def _cms(run: Run, options: list[str], data: str) -> str:
     code, output, error = run(["openssl", "cms", "-binary", *options], data=data)
     if code != 0:
-        raise OvsdbError(f"openssl cms {options[0]} failed: {error.strip()}")
+        raise TaskError(f"openssl cms {options[0]} failed: {error.strip()}")
     return output

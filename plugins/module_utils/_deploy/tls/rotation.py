@@ -13,8 +13,8 @@ import os
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
-from ..._base.errors import few
 from ..._base.program.run import Run
+from ..._base.text import few
 from .files import PEM, Files, certificates, fingerprint
 
 TlsInfo = Mapping[str, Any]  # what the module tls_info returns about the files of a host

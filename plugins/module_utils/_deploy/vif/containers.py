@@ -11,7 +11,7 @@ import re
 import shutil
 from typing import Any
 
-from ..._base.errors import InvalidValue, OvsdbError
+from ..._base.errors import InvalidValue, TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text
@@ -34,11 +34,11 @@ def find_container(run: Run, client: Client, name: str) -> dict[str, Any]:
             object=name,
         )
     found = list[dict[str, Any]]()
-    errors = list[OvsdbError]()
+    errors = list[TaskError]()
     for runtime in filter(shutil.which, RUNTIMES):
         try:
             found += [{"name": name, **container} for container in _inspect(run, runtime, name)]
-        except OvsdbError as e:  # the other one can have the container
+        except TaskError as e:  # the other one can have the container
             errors.append(e)
     if errors and not found:
         raise errors[0]
@@ -51,7 +51,7 @@ def find_container(run: Run, client: Client, name: str) -> dict[str, Any]:
 def _inspect(run: Run, runtime: str, name: str) -> list[dict[str, Any]]:
     """Return what a container runtime knows about a container; nothing if it does not have it.
 
-    :raises OvsdbError: the runtime does not answer.
+    :raises TaskError: the runtime does not answer.
     """
     status, output, complaint = run([runtime, "container", "inspect", name])
     if status and "no such container" in complaint.lower():
@@ -68,7 +68,7 @@ def _inspect(run: Run, runtime: str, name: str) -> list[dict[str, Any]]:
             for one, its in zip(found, networks)
         ]
     except (ValueError, LookupError, TypeError, AttributeError) as e:
-        raise OvsdbError(
+        raise TaskError(
             f"{runtime} container inspect {name}: {complaint.strip() or 'unknown output'}", object=name
         ) from e
 

@@ -10,7 +10,7 @@ import socket
 from collections.abc import Callable
 from typing import Any
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.program.run import Run
 from ..ovs import interfaces
 from . import link
@@ -70,7 +70,7 @@ class Devices:
         for command in commands:
             rc, _out, err = self._run([self._ip, *command])
             if rc:
-                raise OvsdbError(f"ip {' '.join(command)}: {err.strip()}", details=err.strip())
+                raise TaskError(f"ip {' '.join(command)}: {err.strip()}", details=err.strip())
 
     def tc(self, arguments: list[str]) -> tuple[int, str, str]:
         """Run tc(8), and return its exit status, output and errors."""

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.untrusted_files import read_text
 
 _DIRECTORY = Path("/etc/netns")
@@ -64,7 +64,7 @@ def write(interface: str, now: Files, wanted: Files) -> None:
             path.write_text("\n".join([_header(interface), *lines, ""]), encoding="utf-8")
             path.chmod(0o644)
     except OSError as e:
-        raise OvsdbError(
+        raise TaskError(
             f"cannot write the DNS settings: {e}",
             option="netns",
             remedy=f"run the task as root, or make {_DIRECTORY} writable",

@@ -14,7 +14,7 @@ from contextlib import closing, suppress
 from typing import Any, Optional
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import InvalidValue, NotFound, OvsdbError
+from ..._base.errors import InvalidValue, NotFound, TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.ovsdb.poll import wait_until
@@ -140,7 +140,7 @@ def _tls_of_controller(run: Run) -> Tls:
         next((word.removeprefix(option) for word in words if word.startswith(option)), "") for option in TLS_OPTIONS
     ]
     if not all(files):
-        raise OvsdbError(
+        raise TaskError(
             "the service ovn-controller is not running with a certificate",
             option="port",
             remedy="start it, or set private_key, certificate and ca_cert",

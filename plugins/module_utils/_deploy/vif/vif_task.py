@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Optional
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import NotFound, OvsdbError, Timeout
+from ..._base.errors import NotFound, TaskError, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.ovsdb.poll import wait_until
@@ -37,7 +37,7 @@ def _wait_installed(client: Client, vif: Vif, before: str | None) -> dict[str, s
         keys.update(rows[0]["external_ids"][1] if rows else {})
         return keys.get("ovn-installed") == "true" and (before is None or keys.get("ovn-installed-ts") != before)
 
-    def timed_out() -> OvsdbError:
+    def timed_out() -> TaskError:
         return Timeout(
             (
                 f"ovn-controller did not install the flows of {vif.iface_id} in time. Check that a logical switch "

@@ -9,7 +9,7 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
-from ..._base.errors import InvalidValue, NotFound, OvsdbError
+from ..._base.errors import InvalidValue, NotFound, TaskError
 from ..._deploy.vif.namespaces import namespace_of
 from ..._ovn.graph.walk import walk
 
@@ -18,7 +18,7 @@ _OF_KERNEL = ("", "system", "internal", "tap")  # types of interfaces whose pack
 _MAC = re.compile(r"[0-9a-f]{2}(:[0-9a-f]{2}){5}", re.IGNORECASE)
 
 
-class CaptureFailed(OvsdbError):
+class CaptureFailed(TaskError):
     """The packets of an interface cannot be captured."""
 
     code = "capture_failed"

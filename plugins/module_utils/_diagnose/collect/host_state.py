@@ -18,7 +18,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from typing import Any
 
-from ..._base.errors import OvsdbError, Timeout
+from ..._base.errors import TaskError, Timeout
 from ..._base.program.run import Run
 from ..._base.untrusted_files import open_file
 from .catalog import ANY, BRIDGE, CHASSIS, LARGEST_FILE, LOGS, OPEN_VSWITCH, SOURCES, DaemonQueries
@@ -51,7 +51,7 @@ def host_state(run: Run, roles: Collection[str], size: int) -> Parcel:
             tables = _open_vswitch(run, secrets)
             bridges = sorted(row["name"] for row in tables.get("Bridge", ()) if _BRIDGE.fullmatch(row["name"]))
             parcel.add(OPEN_VSWITCH, without_keys(json.dumps(tables, indent=1).encode()), most)
-        except OvsdbError as e:
+        except TaskError as e:
             parcel.missing[OPEN_VSWITCH] = e.message
     texts = Parcel()
     sources = [source for source in SOURCES if source.role in (ANY, *roles)]
@@ -76,7 +76,7 @@ def _open_vswitch(run: Run, secrets: list[str]) -> dict[str, list[dict[str, Any]
     try:
         dumped = [json.loads(line) for line in text.splitlines()]
     except ValueError as e:
-        raise OvsdbError("the database is too large") from e
+        raise TaskError("the database is too large") from e
     tables = {}
     for table in dumped:
         rows = [dict(zip(table["headings"], map(_plain, values))) for values in table["data"]]
@@ -126,7 +126,7 @@ def _ask(run: Run, source: DaemonQueries, bridges: Sequence[str], parcel: Parcel
         except Timeout as e:
             timeout = e
             parcel.missing[name] = e.message
-        except OvsdbError as e:
+        except TaskError as e:
             if name not in source.optional:
                 parcel.missing[name] = e.message
 
@@ -140,7 +140,7 @@ def _of_bridges(run: Run, command: list[str], bridges: Sequence[str], most: int)
             text = output(run, [*command, bridge], _PATIENCE, most)
         except Timeout:
             raise
-        except OvsdbError as e:
+        except TaskError as e:
             errors.append(e)
             text = f"{e.message}\n".encode()
         texts.append(f"# {bridge}\n".encode() + text)

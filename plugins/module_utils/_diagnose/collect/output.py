@@ -12,7 +12,7 @@ import os
 import shutil
 from collections.abc import Sequence
 
-from ..._base.errors import OvsdbError, Timeout
+from ..._base.errors import TaskError, Timeout
 from ..._base.program.run import Run
 
 _REASON = 300  # characters
@@ -26,11 +26,11 @@ _TOO_LATE = ("124", "137")
 def output(run: Run, command: Sequence[str], seconds: int, most: int) -> bytes:
     """Return the output of a command. If it has more than `most` bytes, the result is a part that is larger as well.
 
-    :raises OvsdbError: the command has failed.
+    :raises TaskError: the command has failed.
     """
     program = shutil.which(command[0], path=f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin")
     if not program:
-        raise OvsdbError(f"{command[0]} is not installed")
+        raise TaskError(f"{command[0]} is not installed")
     _code, out, errors = run(
         ["sh", "-c", _LIMITED, "sh", str(seconds), str(most + 1), program, *command[1:]],
         encoding=None,
@@ -44,4 +44,4 @@ def output(run: Run, command: Sequence[str], seconds: int, most: int) -> bytes:
         raise Timeout(f"{command[0]} got no response in {seconds} seconds")
     last_line = lines[-1] if lines else f"{command[0]} has failed"
     reason = last_line.rpartition("|")[2]  # without the time and the level of a log line
-    raise OvsdbError(reason[:_REASON])
+    raise TaskError(reason[:_REASON])

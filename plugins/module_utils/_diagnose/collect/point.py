@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from typing import Any, Optional
 
-from ..._base.errors import Ambiguous, InvalidValue, NotFound, few
+from ..._base.errors import Ambiguous, InvalidValue, NotFound
 from ..._base.ovsdb.client import Client, Select
+from ..._base.text import few
 from ..._ovn.graph.ports import Network, Row, is_address
 from ..._ovn.graph.routers import localnet
 from ..._ovn.southbound.read import native_rows, of_uuid, pairs

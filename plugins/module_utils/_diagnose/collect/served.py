@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import InvalidValue, OvsdbError
+from ..._base.errors import InvalidValue, TaskError
 from ..._base.program.daemons import Daemons
 from ..._verify.copy.site import serve_files
 from .archive import unpack_databases
@@ -22,7 +22,7 @@ def serve(daemons: Daemons, server: str, path: str) -> tuple[str, list[Diagnosti
     files, warnings = unpack_databases(path, daemons.folder)
     try:
         return serve_files(daemons, server, files), warnings
-    except OvsdbError as e:  # the server can also end after it has opened its socket
+    except TaskError as e:  # the server can also end after it has opened its socket
         if daemons.left < 0:
             raise
         raise InvalidValue(

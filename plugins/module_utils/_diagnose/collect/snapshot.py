@@ -11,7 +11,7 @@ from contextlib import closing, suppress
 from typing import Any
 
 from ..._base.disk import create_private
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.ovsdb.excerpt import file_record
 from ..._base.program.run import Run
 from ..._base.program.shell import Shell
@@ -40,7 +40,7 @@ def standing(run: Run, name: str) -> dict[str, Any]:
     of its log.
     """
     db = _database(name)
-    with suppress(OvsdbError):
+    with suppress(TaskError):
         server = ask_server(run, f"unix:{db.socket}", name, _PATIENCE)
         return {
             "responds": True,
@@ -49,7 +49,7 @@ def standing(run: Run, name: str) -> dict[str, Any]:
             "index": server["index"] or 0,
         }
     index = 0
-    with suppress(OSError, OvsdbError):
+    with suppress(OSError, TaskError):
         index = read_log(db.file).index
     return {"responds": False, "connected": False, "leader": False, "index": index}
 
@@ -65,7 +65,7 @@ def snapshot(run: Run, name: str) -> Parcel:
         command = ["ovsdb-client", "--no-leader-only", "backup", f"unix:{db.socket}", name]
         try:
             parcel.files[member] = _cleaned(output(run, command, _COPYING, LARGEST))
-        except OvsdbError as e:
+        except TaskError as e:
             no_copy = e.message
         else:
             if not state["connected"]:
@@ -74,7 +74,7 @@ def snapshot(run: Run, name: str) -> Parcel:
     try:
         parcel.files[member] = _cleaned(_from_file(run, db))
         parcel.notes[member] = f"read from the file, since its server gave no copy, {OUTDATED}"
-    except (OSError, OvsdbError) as e:
+    except (OSError, TaskError) as e:
         parcel.missing[member] = f"{no_copy}, and its file cannot be read: {e}"
     return parcel
 
@@ -95,9 +95,9 @@ def _from_file(run: Run, db: Database) -> bytes:
 def _cleaned(file: bytes) -> bytes:
     """Return a snapshot without secrets, with new checksums."""
     if len(file) > LARGEST:
-        raise OvsdbError(f"the database has more than {LARGEST >> 20} MiB")
+        raise TaskError(f"the database has more than {LARGEST >> 20} MiB")
     try:
         schema, rows = read_records(io.BytesIO(file), STANDALONE)
     except ValueError as e:
-        raise OvsdbError(f"the copy is not complete: {e}") from e
+        raise TaskError(f"the copy is not complete: {e}") from e
     return file_record(schema) + file_record(clean_rows(rows))

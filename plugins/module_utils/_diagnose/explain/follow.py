@@ -8,10 +8,10 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Optional
 
-from ..._base.errors import FEW
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.remotes import Server
 from ..._base.ovsdb.schema import Schema
+from ..._base.text import FEW
 from ..._ovn.graph.ports import Network, Row
 from ..._ovn.southbound.chassis import chassis_info
 from ..._ovn.southbound.port_reasons import port_results

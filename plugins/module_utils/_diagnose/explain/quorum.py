@@ -9,12 +9,12 @@ from collections.abc import Mapping
 from contextlib import ExitStack, closing
 from typing import Optional
 
-from ..._base.errors import few
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.connection import Tls
 from ..._base.ovsdb.members import Poll
 from ..._base.program.run import Run
 from ..._base.program.shell import Shell
+from ..._base.text import few
 from ..._ovn.fault import Code, Fault
 from ..._verify.trace.view import CorrectingProxy
 

@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.program.run import Run, run_checked
 
 _BACKUPS = "OVN_*Z.db.gz"
@@ -45,7 +45,7 @@ def kubernetes(run: Run) -> dict[str, Any]:
     """Return what systemd shows of the controller and the node."""
     results = []
     for unit in ("ovn-kubernetes", "ovn-kubernetes-node"):
-        output = run_checked(run, ["systemctl", "show", "--property=SubState,StatusText", unit], OvsdbError)
+        output = run_checked(run, ["systemctl", "show", "--property=SubState,StatusText", unit], TaskError)
         status = dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
         results.append({"item": unit, "status": status})
     return {"results": results}

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
+from ..._base.text import few
 from ..._ovn import marks
 from ..._ovn.graph.ports import Row
 from ..._ovn.network.row_marks import subnet_marks

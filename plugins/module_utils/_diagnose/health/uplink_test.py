@@ -18,7 +18,7 @@ from contextlib import ExitStack
 from typing import NamedTuple, Optional
 
 from ..._base.addresses import link_local
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.packets.frames import Frame, Resolution, request
 from ..._deploy.ovs.controller_status import LocalStatus, Row, mappings
@@ -149,7 +149,7 @@ def has_port(southbound: Client, chassis: str, port: str) -> bool:
             Select("Chassis", (("name", "==", chassis),), ("_uuid",)),
             Select("Port_Binding", (("logical_port", "==", port),), ("chassis",)),
         )
-    except OvsdbError:
+    except TaskError:
         return False
     return bool(rows and bindings and bindings[0]["chassis"] == rows[0]["_uuid"])
 

@@ -12,7 +12,8 @@ from operator import itemgetter
 from typing import Any, Optional
 
 from ..._base.addresses import number_of
-from ..._base.errors import NotFound, few
+from ..._base.errors import NotFound
+from ..._base.text import few
 from ..._manage.address_conflicts.model import RouterAddresses, Switch, numbers
 from ..._manage.address_conflicts.rows import Row
 from ..._ovn.network.row_marks import owner_of, subnet_marks, workload_name

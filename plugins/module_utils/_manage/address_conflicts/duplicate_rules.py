@@ -10,7 +10,7 @@ from typing import Union
 
 from ..._base.addresses import is_link_local, parse_numbers, text_of
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import few
+from ..._base.text import few
 from ..._ovn.relations import has_dynamic_addresses, has_unknown_addresses
 from .model import (
     AddressConflict,

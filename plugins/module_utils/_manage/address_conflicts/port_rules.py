@@ -12,7 +12,7 @@ from typing import Optional
 
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, parse_numbers, subnet_of, text_of
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import few
+from ..._base.text import few
 from ..._ovn.relations import has_dynamic_addresses, has_unknown_addresses
 from .model import (
     AddressConflict,

@@ -11,7 +11,7 @@ from typing import Optional
 
 from ..._base.addresses import IPV6, SubnetRange, is_link_local, number_of, text_of
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import few
+from ..._base.text import few
 from .model import (
     AddressConflict,
     AddressModel,

@@ -10,7 +10,7 @@ from typing import Optional
 
 from ..._base.addresses import text_of
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import few
+from ..._base.text import few
 from .model import (
     AddressConflict,
     AddressModel,

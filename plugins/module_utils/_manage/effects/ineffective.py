@@ -20,7 +20,7 @@ from itertools import chain
 from typing import Any, NamedTuple, Optional
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.ovsdb.client import MANY, Client, Select
 from ..._base.ovsdb.commit import Done
 from ..._base.ovsdb.view import Row as ViewRow
@@ -105,7 +105,7 @@ def wait_for_effect(
         else:
             target = incremented(client, done.results)
             wait_for(client, level, target, southbound)
-    except OvsdbError as e:
+    except TaskError as e:
         e.warnings = known  # they can contain the reason
         raise
     return [*known, *effect_warnings(client, southbound, level, target, rows, reported_next_hops)]
@@ -132,7 +132,7 @@ def unchanged_group_warnings(
     """Warn about port groups that the Southbound has lost after earlier tasks. Older releases lose none."""
     if not uuids or older(client.schema.name, "25.09", client.schema.version):
         return []
-    with suppress(OvsdbError), closing(southbound()) as sb:
+    with suppress(TaskError), closing(southbound()) as sb:
         return _lost_groups(client, sb, uuids)
     return []
 
@@ -153,7 +153,7 @@ def _without_effect(
     if not any(rows.get(table) for table in (*TABLES, PORTS, PORT_GROUPS, ROUTER_PORTS, *REFERRING, *CLAIMING)):
         return []
     warnings: list[Diagnostic] = []
-    with suppress(OvsdbError), closing(southbound()) as sb:
+    with suppress(TaskError), closing(southbound()) as sb:
         while native_rows(sb, GLOBAL)[0][0]["nb_cfg"] < target and time.monotonic() < sb.deadline:
             time.sleep(PAUSE)  # this member of the cluster is behind the one that ovn-northd writes to
         for table in TABLES:

@@ -15,8 +15,9 @@ from itertools import chain
 from typing import NamedTuple
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import OvsdbError, few
+from ..._base.errors import TaskError
 from ..._base.ovsdb.client import Client, Select
+from ..._base.text import few
 from ..._ovn.southbound.read import Row, native_rows, rows_of, where
 from ..._ovn.southbound.unchecked_backends import OFFLINE, backends_start_offline, wait_for_statuses
 from ..._ovn.tables.releases import older
@@ -54,7 +55,7 @@ def wait_for_backends(
         if not ports:
             return []
         offline = _wait(northbound, southbound, ports)
-    except OvsdbError as error:
+    except TaskError as error:
         return _unread_backends_warnings(northbound, error)
     if not offline:
         return []
@@ -71,7 +72,7 @@ def wait_for_backends(
     ]
 
 
-def _unread_backends_warnings(northbound: Client, error: OvsdbError) -> list[Diagnostic]:
+def _unread_backends_warnings(northbound: Client, error: TaskError) -> list[Diagnostic]:
     """Return a warning that the backends were not read, unless the release uses new backends at once."""
     if older(northbound.schema.name, "26.09", northbound.schema.version):
         return []

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple, Optional
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._ovn.crowded_uplinks import crowded_by_new_router
 from ..._ovn.match.task import Matches
@@ -110,7 +110,7 @@ def apply_network(
     attempt = _Attempt(client, network, chassis, guards)
     try:
         outcome = apply_source(client, attempt.source, record=record, **options)
-    except OvsdbError as e:
+    except TaskError as e:
         if record.is_written:
             e.warnings += attempt.losses()
         raise

@@ -11,9 +11,10 @@ from dataclasses import replace
 from itertools import product
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, OvsdbError, SchemaMismatch, few
+from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, SchemaMismatch, TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.staged import RowsByTable, StagedClient
+from ..._base.text import few
 from ..._ovn.network.rows import PORTS, marked_by
 from ..topology.checks.addresses import warnings_of_unchanged
 from ..topology.history.record import Record
@@ -45,7 +46,7 @@ class RepositoryPlan:
     ) -> None:
         self.staged = StagedClient(client, _REUSED)
         self.changes: dict[str, OwnerChange] = {}
-        self.errors: dict[str, OvsdbError] = {}
+        self.errors: dict[str, TaskError] = {}
         self._new_record = new_record
         self.restart_timeout = restart_timeout
         self._journal = Journal(client)
@@ -194,7 +195,7 @@ def plan_in_any_order(new_plan: Callable[[], RepositoryPlan], documents: Sequenc
     return plan
 
 
-def _better_order(documents: Sequence[OwnerDocument], errors: Mapping[str, OvsdbError]) -> list[OwnerDocument]:
+def _better_order(documents: Sequence[OwnerDocument], errors: Mapping[str, TaskError]) -> list[OwnerDocument]:
     """Start with the failed documents, whose addresses others may have chosen.
 
     Those that take over rows come last. They came before the owners of these rows, so their order is reversed.

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Optional
 
-from ..._base.errors import Conflict, ConnectFailed, OvsdbError, Timeout
+from ..._base.errors import Conflict, ConnectFailed, TaskError, Timeout
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.commit import commit
 from ..topology.ownership.journal import Journal
@@ -18,7 +18,7 @@ from .plan import RepositoryPlan
 _MOST_ATTEMPTS = 20  # each one restarts the timeout
 
 
-class OutcomeUnknown(OvsdbError):
+class OutcomeUnknown(TaskError):
     """A transaction was sent, and the database no longer answers."""
 
     code = "outcome_unknown"
@@ -49,7 +49,7 @@ class RepositoryWriter:
         """Return the plan that was written. After any error but `OutcomeUnknown`, nothing was written."""
         try:
             written = commit(self._client, self._plan, self._request, "the documents").last
-        except OvsdbError as e:
+        except TaskError as e:
             lost = self._written_without_reply(e)
             if lost is None:
                 self._discard_backups(self._attempts)
@@ -78,14 +78,14 @@ class RepositoryWriter:
         self._has_sent = True
         return plan.staged.operations
 
-    def _written_without_reply(self, error: OvsdbError) -> Optional[RepositoryPlan]:
+    def _written_without_reply(self, error: TaskError) -> Optional[RepositoryPlan]:
         if not self._has_sent:
             return None
         if isinstance(error, (Timeout, ConnectFailed)):  # the server may still commit it
             raise OutcomeUnknown(error.message) from error
         try:
             journal = Journal(self._client)
-        except OvsdbError as e:
+        except TaskError as e:
             raise OutcomeUnknown(e.message) from e
 
         for plan in self._attempts:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any, Callable, Optional
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import commit
@@ -99,7 +99,7 @@ def apply(
         rows = _written_rows(desired, current, uuid, present)
         try:
             warnings = wait_for_effect(client, done, wait, southbound, rows, warnings, current.reported_next_hops)
-        except OvsdbError as e:
+        except TaskError as e:
             e.written = True
             raise
     committed = (done.lost or done.last).plan

@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
-from ..._base.errors import Conflict, ConstraintViolation, ReferentialViolation, few
+from ..._base.errors import Conflict, ConstraintViolation, ReferentialViolation
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema, SchemaColumn
+from ..._base.text import few
 from ..._ovn.tables.declare import Entity, Parent
 from ..._ovn.tables.releases import SEVERAL_SINCE
 from .clashes import clashes

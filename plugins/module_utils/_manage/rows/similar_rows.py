@@ -9,8 +9,8 @@ from dataclasses import replace
 from ipaddress import ip_network
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import few
 from ..._base.ovsdb.client import Client
+from ..._base.text import few
 from ..._ovn.tables.connection import listening_port
 from ..._ovn.tables.declare import Likeness, Similar
 from .current import Current, StoredRow

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from typing import Any, Optional
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import Conflict, InvalidValue, NotFound, OvsdbError, SchemaMismatch
+from ..._base.errors import Conflict, InvalidValue, NotFound, SchemaMismatch, TaskError
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Entity
@@ -34,7 +34,7 @@ def changing(client: Client, entity: Entity, arguments: dict[str, Any]) -> Optio
     try:
         whole = desired(entity, arguments, native=valid_or_stored)
         current = find(client, whole)
-    except (OvsdbError, ValueError):  # no database can contain such options
+    except (TaskError, ValueError):  # no database can contain such options
         return None
     if current.row is None:
         return None
@@ -56,7 +56,7 @@ def unchanged(client: Client, desired: Desired) -> Optional[tuple[Current, Plan]
         current = find(client, without_removed_entries(desired))
         desired = with_complete_lists(desired, current, client.schema)
         plan = Planner(desired, current, client.schema).plan(True) if current.row else None
-    except OvsdbError:
+    except TaskError:
         return None
     return (current, plan) if plan and not plan.changed else None
 
@@ -80,11 +80,11 @@ def _changes(part: Desired, current: Current, schema: Schema) -> bool:
     """Whether a part of the desired row differs from the existing one."""
     try:
         return not schema.has_all(part.entity.table, part.columns) or Planner(part, current, schema).plan(True).changed
-    except OvsdbError:
+    except TaskError:
         return True
 
 
-def existing_problem(refusal: OvsdbError) -> Diagnostic:
+def existing_problem(refusal: TaskError) -> Diagnostic:
     """Return the warning that replaces a refusal, because the existing row has the refused value."""
     place = ": ".join(filter(None, [*refusal.contexts, refusal.option]))
     remedy = "; ".join(filter(None, [refusal.remedy, *refusal.notes]))

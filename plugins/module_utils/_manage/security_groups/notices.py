@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import few
+from ..._base.text import few
 
 
 class Notices:

@@ -9,9 +9,10 @@ from collections.abc import Iterator
 from typing import Any, Optional
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import SchemaMismatch, few
+from ..._base.errors import SchemaMismatch
 from ..._base.ovsdb.client import Client, guard_existence
 from ..._base.ovsdb.schema import Schema
+from ..._base.text import few
 from ..._ovn.tables.declare import Ref
 from ..rows.current import Current
 from ..rows.expected import ExpectedRows

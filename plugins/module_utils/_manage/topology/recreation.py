@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any, cast
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema, is_uuid
 from ..._ovn.match.task import Matches
@@ -52,7 +52,7 @@ def recreation_warnings(client: Client, document: dict[str, Any]) -> list[Diagno
         if problems.rows > _MANY_ROWS:
             _skip_plain_ports(roots)
         plan_topology(empty, roots, Ownership(), _RowsOutside(), {})
-    except OvsdbError as e:
+    except TaskError as e:
         reasons = (e.details or e.message).splitlines()
         return [
             Diagnostic(

@@ -10,8 +10,9 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import NamedTuple, Optional
 
-from ..._base.errors import Ambiguous, InvalidValue, NotFound, few
+from ..._base.errors import Ambiguous, InvalidValue, NotFound
 from ..._base.ovsdb.client import Client, Select
+from ..._base.text import few
 from .. import marks
 from ..southbound.read import native_rows
 from ..tables.columns import OWNER_KEY

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from ..._base.errors import printable
+from ..._base.text import printable
 from .graph import Graph
 
 PATH = "stroke:green,stroke-width:3px"

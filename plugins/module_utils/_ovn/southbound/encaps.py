@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, Optional
 
-from ..._base.errors import few
 from ..._base.ovsdb.client import Client, Select
+from ..._base.text import few
 from ..match.check import check
 from ..mtu import PREFERENCE
 from .chassis import chassis_info

@@ -9,9 +9,10 @@ import time
 from dataclasses import dataclass, field
 from typing import Any, Optional
 
-from ..._base.errors import Conflict, few
+from ..._base.errors import Conflict
 from ..._base.ovsdb.client import Client, Select, guard_existence
 from ..._base.ovsdb.commit import commit
+from ..._base.text import few
 from .read import PRIVATE, Row, all_rows, native_rows, where
 from .running_chassis import running_chassis
 

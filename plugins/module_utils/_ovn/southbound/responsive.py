@@ -12,8 +12,9 @@ import time
 from collections.abc import Callable, Collection
 from contextlib import closing, suppress
 
-from ..._base.errors import ConnectFailed, InvalidValue, Timeout, few
+from ..._base.errors import ConnectFailed, InvalidValue, Timeout
 from ..._base.ovsdb.client import Client, Select
+from ..._base.text import few
 from .wait import LISTED, WHAT, late_chassis, synchronise, wait_for
 
 _PAUSE = 0.2  # seconds between two reads

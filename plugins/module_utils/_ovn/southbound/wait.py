@@ -11,8 +11,9 @@ from contextlib import closing, suppress
 from functools import partial
 from typing import Any, Callable, NamedTuple
 
-from ..._base.errors import ConnectFailed, GuardFailed, InvalidValue, NotFound, OvsdbError, SchemaMismatch, Timeout, few
+from ..._base.errors import ConnectFailed, GuardFailed, InvalidValue, NotFound, SchemaMismatch, TaskError, Timeout
 from ..._base.ovsdb.client import Client, Select
+from ..._base.text import few
 from ..tables.releases import needs, older
 from .read import GLOBAL, native_rows
 
@@ -179,7 +180,7 @@ def _is_written(southbound: Callable[[], Client], target: int) -> bool:
     :return: also true if the Southbound is unreachable.
     """
     written = True
-    with suppress(OvsdbError), closing(southbound()) as client:
+    with suppress(TaskError), closing(southbound()) as client:
         while time.monotonic() < client.deadline:
             written = native_rows(client, GLOBAL)[0][0]["nb_cfg"] >= target
             if written:
@@ -197,7 +198,7 @@ def _unwritten(client: Client, target: int, claimed: bool) -> Timeout:
     from .rejected import rejected
 
     rows: list[str] = []
-    with suppress(OvsdbError):
+    with suppress(TaskError):
         client.deadline = time.monotonic() + SEARCH
         state = native_rows(client, STATE)[0][0]
         claimed = claimed or state["nb_cfg_timestamp"] > state["sb_cfg_timestamp"]
@@ -234,7 +235,7 @@ def _late(counter: Counter, column: str, target: int, southbound: Callable[[], C
     try:
         with closing(southbound()) as client:
             late = sorted(f"{name} (nb_cfg {number})" for name, number in late_chassis(client, target).items())
-    except OvsdbError as e:
+    except TaskError as e:
         return timeout(f"{problem}; cannot read which ones: {e.message}")
     if not late:
         return timeout(f"{problem}, but all have done so since", remedy="check that an ovn-northd is active")

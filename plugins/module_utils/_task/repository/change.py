@@ -15,7 +15,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ..._base.errors import NotFound, OvsdbError
+from ..._base.errors import NotFound, TaskError
 from ..._manage.effects.ineffective import effect_warnings
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
 from ..._manage.topology.history.record import LONGEST, Record
@@ -124,7 +124,7 @@ class SiteChange:
             if rollback["restored"] and self._is_confirmed and not rollback["confirmed"]:
                 self._wait()
                 rollback["confirmed"] = True
-        except (OvsdbError, WorkTooLong) as e:
+        except (TaskError, WorkTooLong) as e:
             rollback["error"] = str(e)
 
     def _restore(self, written: Mapping[str, str], rollback: dict[str, Any]) -> None:

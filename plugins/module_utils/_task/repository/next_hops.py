@@ -10,7 +10,7 @@ from contextlib import closing, suppress
 from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import ips_of, text_of, version_of, version_of_text
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.ovsdb.client import Client
 from ..._diagnose.health.records import HopQuery
 from ..._manage.address_conflicts.model import AddressModel, RouterAddresses, RouterPort, Use
@@ -75,7 +75,7 @@ def _described(owner: str, old: Optional[_Hop], new: _Hop, chassis: Optional[lis
 
 def _chassis(task: RepositoryTask) -> Optional[list[ChassisNetworks]]:
     """Return the chassis of the site; `None` if they are unknown."""
-    with suppress(OvsdbError), closing(southbound(task.params)) as client:
+    with suppress(TaskError), closing(southbound(task.params)) as client:
         return read_chassis(client)
     return None
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from ..._base.errors import NotFound, OvsdbError
+from ..._base.errors import NotFound, TaskError
 from ..._manage.repository.documents import OwnerChange
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
 from ..._manage.topology.checks.foreign_rules import foreign_rules
@@ -54,7 +54,7 @@ def review(task: RepositoryTask) -> Result:
     except NotFound as e:
         hint = "\nIf this change removes it, remove the expectation too." if plan.changing else ""
         return {**result, "error": e.message + hint}
-    except OvsdbError as e:
+    except TaskError as e:
         return {**result, "error": e.message}
 
 

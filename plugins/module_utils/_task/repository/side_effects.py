@@ -13,8 +13,9 @@ from contextlib import closing, suppress
 from functools import partial
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import OvsdbError, few
+from ..._base.errors import TaskError
 from ..._base.ovsdb.client import Client, Select
+from ..._base.text import few
 from ..._manage.effects.ineffective import unchanged_group_warnings
 from ..._manage.repository.plan import RepositoryPlan
 from ..._manage.topology.document.nodes import BACKUP
@@ -68,7 +69,7 @@ def lost_failovers(task: RepositoryTask, plan: RepositoryPlan) -> list[Diagnosti
         else:
             names.discard(change.where[-1])
     if removed["Logical_Switch_Port"]:
-        with suppress(OvsdbError), closing(southbound(task.params)) as client:
+        with suppress(TaskError), closing(southbound(task.params)) as client:
             return list(_lost_failovers(client, removed["Logical_Switch_Port"], removed["Logical_Router_Port"]))
     return []
 

@@ -20,7 +20,7 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
-from ..._base.errors import InvalidValue, OvsdbError
+from ..._base.errors import InvalidValue, TaskError
 from ..._base.ovsdb.client import Client
 from ..._manage.network.allocation.allocate import AddressSpace, pinned_addresses
 from ..._manage.network.allocation.chassis import ChassisNetworks
@@ -50,7 +50,7 @@ class RepositoryTask:
         self.params: dict[str, Any] = module.params
         self.client = client
         self.journal = journal_of_site(client, self.params)
-        self.invalid: dict[str, OvsdbError] = {}
+        self.invalid: dict[str, TaskError] = {}
         self.repository: Optional[str] = self.params["repository"]
         if not self.repository and self.params["directories"]:
             self.repository = repository_name(self.params["directories"], self.journal.repositories())

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Optional
 
-from ..._base.errors import few
+from ..._base.text import few
 from ..._ovn.command import Command, nbctl
 from ..._ovn.match.acl_terms import RULE_PRIORITY, STOPS
 from ..._ovn.match.contents import fields_in, parsed

@@ -12,9 +12,10 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Optional
 
-from ..._base.errors import InvalidValue, NotFound, few
+from ..._base.errors import InvalidValue, NotFound
 from ..._base.ovsdb.client import Client
 from ..._base.program.daemons import Daemons
+from ..._base.text import few
 from ..._ovn.graph.omitted import read_omitted
 from ..._ovn.graph.ports import Network
 from ..copy.conversation import ConversationResult

@@ -11,7 +11,7 @@ from contextlib import closing
 from itertools import chain
 from typing import NamedTuple
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..._base.packets.formats import sctp, tcp, udp
 from ..._base.packets.frames import ICMP, ICMPV6, SCTP, TCP, UDP, IpPacket
 from ..._base.program.daemons import Daemons
@@ -69,7 +69,7 @@ class Packets:
         self._daemons.deadline -= self._daemons.left / 2  # the rest is for ovn-trace
         try:
             return [self._send(site, samples, known) for site in sites]
-        except OvsdbError as e:
+        except TaskError as e:
             if not is_unavailable(e, self._daemons.deadline):
                 raise
             return [{sample.example.match: [Observation(doubt=e.message)] for sample in samples} for dummy in sites]

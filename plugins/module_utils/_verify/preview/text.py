@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ..._base.errors import few
+from ..._base.text import few
 from ..._ovn.picture.mermaid import arrows, code
 from ..trace.rows import title_of
 from .findings import CLOSED, MOVED, OPENED, UNKNOWN, leaves

@@ -13,7 +13,7 @@ from itertools import product
 from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import host
-from ..._base.errors import InvalidValue, NotFound, OvsdbError
+from ..._base.errors import InvalidValue, NotFound, TaskError
 from ..._ovn.graph.names import LOAD_BALANCER, network_of
 from ..._ovn.graph.ports import Address, Network, Row, is_address
 from ..._ovn.values import InvalidPolicy, each_port
@@ -102,7 +102,7 @@ def named(check: Check) -> Iterator[None]:
     """Put the name of the expectation before an error about its packet."""
     try:
         yield
-    except OvsdbError as e:
+    except TaskError as e:
         e.add_context(check.name)
         raise
 

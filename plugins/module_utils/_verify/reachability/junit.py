@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 from xml.etree import ElementTree
 
-from ..._base.errors import printable
+from ..._base.text import printable
 
 Row = dict[str, Any]
 

@@ -12,7 +12,7 @@ from itertools import product
 from typing import NamedTuple, Optional
 
 from ..._base.addresses import host
-from ..._base.errors import Ambiguous, InvalidValue, NotFound, OvsdbError
+from ..._base.errors import Ambiguous, InvalidValue, NotFound, TaskError
 from ..._base.ovsdb.client import Client
 from ..._ovn.graph.ports import Network
 from ..proof.actions import is_rule
@@ -112,7 +112,7 @@ class Simulation(NamedTuple):
 
     packet: Optional[Packet] = None
     outcomes: Sequence[Outcome] = ()
-    error: Optional[OvsdbError] = None
+    error: Optional[TaskError] = None
 
     def guide(self, check: Check) -> Check:
         """Return a check that tells the copy which ports the packet needs."""
@@ -248,7 +248,7 @@ def combine(network: Network, simulation: Simulation, seen: Sequence[Observation
     """Return the outcome of each path of a packet.
 
     :param seen: what real packets have shown on each path; empty if none were to be sent.
-    :raises OvsdbError: only ovn-trace can answer, and it cannot.
+    :raises TaskError: only ovn-trace can answer, and it cannot.
     """
     if simulation.error and all(observation.doubt and not observation.passes for observation in seen):
         if seen:

@@ -13,7 +13,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import NamedTuple, Optional
 
-from ..._base.errors import OvsdbError
+from ..._base.errors import TaskError
 from ..trace.parse import Step
 from ..trace.verdict import ANSWERED, DELIVERED, DROPPED, REJECTED, UNRESOLVED, Verdict, drop_reason
 
@@ -82,7 +82,7 @@ class Observation:
         return self.passes or (not self.doubt and bool(self.obstacle or (self.stop and self.stop.is_rule)))
 
 
-def is_unavailable(error: OvsdbError, deadline: float) -> bool:
+def is_unavailable(error: TaskError, deadline: float) -> bool:
     """Return whether an error means that this host or network has no copy, or not in time.
 
     Then ovn-trace can answer. A copy that breaks is an error.

@@ -13,7 +13,7 @@ import time
 from dataclasses import dataclass, replace
 from typing import Optional
 
-from ..._base.errors import ConnectionLost, InvalidValue, OvsdbError, Timeout
+from ..._base.errors import ConnectionLost, InvalidValue, TaskError, Timeout
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.connection import Connection, Tls
 from ..._base.ovsdb.remotes import host_name_in
@@ -36,13 +36,13 @@ _UNRELATED = re.compile(
 FLAGS = ("new", "est", "rel", "rpl", "inv", "snat", "dnat")
 
 
-class ProgramMissing(OvsdbError):
+class ProgramMissing(TaskError):
     """ovn-trace is not installed on the host that runs the module."""
 
     code = "program_missing"
 
 
-class TraceFailed(OvsdbError):
+class TraceFailed(TaskError):
     """ovn-trace exited with an error."""
 
     code = "trace_failed"

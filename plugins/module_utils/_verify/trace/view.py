@@ -12,7 +12,7 @@ import threading
 from collections.abc import Callable
 from typing import Any, Optional
 
-from ..._base.errors import ConnectionLost, OvsdbError
+from ..._base.errors import ConnectionLost, TaskError
 from ..._base.ovsdb.connection import CHUNK, Connection, Framer
 from ..._base.ovsdb.remotes import Server
 
@@ -59,7 +59,7 @@ class CorrectingProxy:
                 threading.Thread(target=self._connect, args=(self._listener.accept()[0],), daemon=True).start()
 
     def _connect(self, client: socket.socket) -> None:
-        with client, contextlib.suppress(OSError, OvsdbError):
+        with client, contextlib.suppress(OSError, TaskError):
             # not earlier: a server disconnects clients that wait for ovn-trace to start
             server = Connection(self._server.remote, self._deadline, self._server.address)
             with contextlib.closing(server):
@@ -77,7 +77,7 @@ class CorrectingProxy:
             result = server.call(message["method"], message["params"], self._deadline)
         except ConnectionLost:  # the client connects again
             raise
-        except OvsdbError as e:
+        except TaskError as e:
             return {"id": message["id"], "result": None, "error": e.message}
         if message["method"].startswith("monitor_cond"):
             updates = result[-1] if isinstance(result, list) else result

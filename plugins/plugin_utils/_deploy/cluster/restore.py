@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import counted
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import counted
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.daemon_columns import OWNERS
 
 from .recovery import Member, refuse_next_deploy, refuse_unreachable, serves

@@ -13,7 +13,7 @@ import zlib
 from collections.abc import Mapping, Sequence
 from typing import IO, Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import counted, few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import counted, few
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import (
     CONTENTS,
     DATABASES,

@@ -15,7 +15,7 @@ import shutil
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import DATABASES
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.catalog import NAMES
 

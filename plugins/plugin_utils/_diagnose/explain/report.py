@@ -8,7 +8,7 @@ from __future__ import annotations
 from statistics import median
 from typing import Any, NamedTuple, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.report.summary import (
     Summary,
     for_platform,

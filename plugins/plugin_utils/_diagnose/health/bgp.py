@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import on_host
 
 from .host_results import KernelRoutes, SpeakerState

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import on_host, playbook
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops

@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Timeout, few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Timeout
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import describe_silence
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import on_host
 

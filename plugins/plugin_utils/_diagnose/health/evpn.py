@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 
 from .bgp import report_lost_sessions
 from .host_results import VniState

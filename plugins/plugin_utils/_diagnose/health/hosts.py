@@ -9,7 +9,7 @@ import statistics
 from collections.abc import Mapping
 from functools import partial
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import playbook
 
 from .host_results import CertificateState

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import NamedTuple
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery, HopReply
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import nbctl
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault

@@ -11,7 +11,7 @@ from enum import Enum
 from typing import Any, NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic, accepted_line
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, Terminal
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 

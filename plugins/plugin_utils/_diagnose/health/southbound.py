@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import playbook, sbctl
 
 from .report import PLACEHOLDER, About, HealthReport

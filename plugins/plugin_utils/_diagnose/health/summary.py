@@ -10,7 +10,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic, accepted_line
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import FEW, counted, few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import FEW, counted, few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, Terminal, playbook, run_lines
 
 Block = list[str]  # lines that belong together

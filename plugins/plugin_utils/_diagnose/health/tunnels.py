@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import chain
 from typing import NamedTuple, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import FEW, few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import FEW, few
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.tunnel_findings import (
     OPEN_PORTS,
     wrong_address,

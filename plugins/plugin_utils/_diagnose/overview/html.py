@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import jinja2
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import counted
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import counted
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.graph import NAMED
 
 from . import tables

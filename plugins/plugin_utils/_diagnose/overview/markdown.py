@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import counted
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import counted
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.graph import NAMED, Graph
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.mermaid import code, mermaid
 

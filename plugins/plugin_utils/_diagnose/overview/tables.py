@@ -15,7 +15,7 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import number_of
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.scope import natural
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import ALLOW
 

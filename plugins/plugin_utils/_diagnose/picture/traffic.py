@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.mermaid import arrows, code
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.observed import security_groups, validate
 

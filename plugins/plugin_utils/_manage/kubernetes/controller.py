@@ -19,9 +19,10 @@ from collections.abc import Iterable, Mapping
 from enum import Enum
 from typing import NamedTuple, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectFailed, OvsdbError, printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectFailed, TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.connection import Tls
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.wait import increment, incremented
 
 from .addresses import Leases, is_balancer, published
@@ -223,7 +224,7 @@ class Controller:
             is_lost = False
             try:
                 state = self.step()
-            except (OvsdbError, Unusable) as error:
+            except (TaskError, Unusable) as error:
                 state = ClusterControllerState(Activity.FAILING, str(error))
                 is_lost = isinstance(error, ConnectFailed)
             if not is_lost:
@@ -284,7 +285,7 @@ def main(directory: str) -> int:
             Api(f"{directory}/kubeconfig"),
             LockedNorthbound(given["remotes"], tls, given.get("local", "")),
         )
-    except (OvsdbError, Unusable) as error:
+    except (TaskError, Unusable) as error:
         notify(ClusterControllerState(Activity.FAILING, str(error)))
         print(error, file=sys.stderr)
         return 1

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import counted
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import counted
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.summary import (
     HealthSummary,

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.marks import CLUSTER_OWNER
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import arranged, playbook_command
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.journal import time_of
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.source import Source
 

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.any_table.desired import RowOptions, desired_row
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.any_table.query import query
@@ -208,7 +208,7 @@ def _attempt(client: Client, wanted: RowOptions) -> tuple[Desired | None, str]:
         row = desired_row(client, wanted, True)
         assert row is not None
         apply(client, row)
-    except OvsdbError as error:
+    except TaskError as error:
         return None, error.code
     return row, ""
 

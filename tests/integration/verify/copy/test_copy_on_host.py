@@ -15,7 +15,7 @@ from contextlib import ExitStack, closing
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import DaemonFailed, is_running
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site import wait_until
@@ -128,7 +128,7 @@ def test_only_errors_of_the_copy_name_it() -> None:
     with ExitStack() as stack:
         daemons, created = stack.enter_context(site(NEWEST, {}))
         southbound = stack.enter_context(closing(created.client("OVN_Southbound")))
-        with pytest.raises(OvsdbError, match=r"^in the sandbox: unix:"):
+        with pytest.raises(TaskError, match=r"^in the sandbox: unix:"):
             southbound.select(Select("Chassis", (), ("color",)))
         with pytest.raises(InvalidValue, match=r"^to: missing$"), daemons.explained():
             raise InvalidValue("to: missing")
@@ -141,7 +141,7 @@ def test_server_that_misses_the_deadline_names_the_timeout() -> None:
         stack.callback(os.kill, created.pid, signal.SIGCONT)
         daemons.deadline = time.monotonic() + 0.5
         with (
-            pytest.raises(OvsdbError, match=r"^in the sandbox: .* does not respond in time; raise timeout"),
+            pytest.raises(TaskError, match=r"^in the sandbox: .* does not respond in time; raise timeout"),
             daemons.explained(),
         ):
             stack.enter_context(closing(created.client("OVN_Southbound"))).select(Select("Chassis", (), ("name",)))

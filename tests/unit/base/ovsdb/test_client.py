@@ -314,7 +314,7 @@ def test_invalid_replies(garbage: bytes) -> None:
         session.send(garbage)
         session.receive()
 
-    with ScriptedServer(script) as peer, pytest.raises(errors.OvsdbError):
+    with ScriptedServer(script) as peer, pytest.raises(errors.TaskError):
         select_names(peer, timeout=0.5)
 
 
@@ -330,7 +330,7 @@ def test_invalid_replies(garbage: bytes) -> None:
         ("something new", errors.TransactionFailed),
     ],
 )
-def test_error_classes(error: str, kind: type[errors.OvsdbError]) -> None:
+def test_error_classes(error: str, kind: type[errors.TaskError]) -> None:
     def refuse(session: Session, request: dict[str, Any]) -> None:
         session.respond(request, {"error": error, "details": "because"}, None)
 
@@ -401,7 +401,7 @@ def test_server_that_is_no_database_server(first: bytes, said: str) -> None:
     with (
         ScriptedServer(speak) as peer,
         promptly(),
-        pytest.raises(errors.OvsdbError, match="does not respond like an OVSDB server") as caught,
+        pytest.raises(errors.TaskError, match="does not respond like an OVSDB server") as caught,
     ):
         client(peer.remote).select(NAMES)
     assert said in caught.value.message
@@ -415,7 +415,7 @@ def test_results_that_are_no_rows(results: Any) -> None:
 
     with (
         ScriptedServer(responding(speak)) as peer,
-        pytest.raises(errors.OvsdbError, match="does not respond like an OVSDB server"),
+        pytest.raises(errors.TaskError, match="does not respond like an OVSDB server"),
     ):
         select_names(peer)
 
@@ -428,7 +428,7 @@ def test_endless_message(monkeypatch: pytest.MonkeyPatch) -> None:
         while True:
             session.send(b"y" * 65536)
 
-    with ScriptedServer(speak) as peer, promptly(), pytest.raises(errors.OvsdbError, match="more than 1 MiB"):
+    with ScriptedServer(speak) as peer, promptly(), pytest.raises(errors.TaskError, match="more than 1 MiB"):
         select_names(peer)
 
 

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Ambiguous, NotFound, OvsdbError
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Ambiguous, NotFound, TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.explain.ends import errors
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.causes import UnclaimedVirtualAddress
@@ -23,7 +23,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.cause
         (errors.RouterDisabled, Code.ROUTER_DISABLED),
     ],
 )
-def test_problem_and_remedy_can_have_any_punctuation(kind: type[OvsdbError], code: Code) -> None:
+def test_problem_and_remedy_can_have_any_punctuation(kind: type[TaskError], code: Code) -> None:
     error = kind("no port: a; b", option="to", remedy="try c; or d")
     assert errors.cause_of_error(error) == Fault(code, "No port: a; b.", "", "Try c; or d")
 

@@ -10,8 +10,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from typing import Optional
 
-from ...._base.errors import few
 from ...._base.ovsdb.client import Client, Select
+from ...._base.text import few
 from ...._ovn.command import Command, nbctl
 from ...._ovn.fault import Code, Fault
 from ...._ovn.graph.ports import SECURED, Row

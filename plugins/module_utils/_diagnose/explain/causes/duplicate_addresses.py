@@ -14,7 +14,7 @@ from dataclasses import replace
 from typing import NamedTuple, Optional
 
 from ...._base.addresses import ips_of
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.command import nbctl
 from ...._ovn.fault import Code, Fault
 from ...._ovn.graph.ports import Address, Row

@@ -10,8 +10,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from ...._base.errors import few
 from ...._base.ovsdb.client import Client
+from ...._base.text import few
 from ...._ovn.fault import Code, Fault
 from ...._ovn.marks import CLOSED_NODE, CLOSED_UPLINK, NO_POD, NO_SERVICE
 from ...._verify.acls.stored import groups_of_port

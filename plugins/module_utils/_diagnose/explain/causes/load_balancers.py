@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Optional
 
-from ...._base.errors import FEW, few
+from ...._base.text import FEW, few
 from ...._ovn.fault import Code, Fault
 from ...._ovn.graph.routers import Routers
 from ...._verify.trace.verdict import ANSWERED

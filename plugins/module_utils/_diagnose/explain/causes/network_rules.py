@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Optional
 
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.fault import Code, Fault
 from ...._ovn.network.generated import RouterFilter, router_filter_of
 from ...._ovn.network.names import InternalGroup, RowNames

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from ipaddress import ip_network
 from typing import NamedTuple, Optional
 
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.fault import Code, Fault
 from ...._ovn.network.peer_consents import PeerConsent
 from ..ends.internet import contains, is_internet

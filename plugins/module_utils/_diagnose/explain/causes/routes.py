@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from itertools import chain
 from typing import Optional
 
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.fault import Code, Fault
 from ...._ovn.graph.ports import Address, Network, Row
 from ...._ovn.graph.routers import Router, localnet, physical_switches, reachable, read_router

@@ -13,8 +13,9 @@ from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Optional
 
 from ...._base.addresses import split_endpoint
-from ...._base.errors import InvalidValue, few, printable
+from ...._base.errors import InvalidValue
 from ...._base.ovsdb.client import Client, Select
+from ...._base.text import few, printable
 from ...._ovn.graph.ports import Address, Network, Row
 from ...._ovn.southbound.read import native_rows, with_external_id
 from ...._ovn.tables.nearest import nearest

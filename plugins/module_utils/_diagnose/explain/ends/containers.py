@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ...._base.errors import Ambiguous, NotFound, few
+from ...._base.errors import Ambiguous, NotFound
+from ...._base.text import few
 from ...._ovn.graph.ports import Network, is_address
 from .errors import HostFailed
 

@@ -5,7 +5,8 @@
 
 from __future__ import annotations
 
-from ...._base.errors import NotFound, OvsdbError, printable
+from ...._base.errors import NotFound, TaskError
+from ...._base.text import printable
 from ...._ovn.fault import Code, Fault
 from ...._verify.trace.causes import (
     NoCommonIpVersion,
@@ -18,7 +19,7 @@ from .phrases import capitalized
 
 CLAIM_VIRTUAL_ADDRESS = "Check which parent should hold the address, and the service that moves it, such as keepalived."
 # The errors of the trace have no remedy, or one that names options of the module trace_info.
-_REMEDIES: dict[type[OvsdbError], str] = {
+_REMEDIES: dict[type[TaskError], str] = {
     NoRouterOnSwitch: (
         "Check the address. If it is in another subnet, check the port of type router of the switch, or add one."
     ),
@@ -57,7 +58,7 @@ class HostFailed(NotFound):
     code = Code.HOST_FAILED.value
 
 
-def cause_of_error(error: OvsdbError) -> Fault:
+def cause_of_error(error: TaskError) -> Fault:
     """Return the cause if an end does not exist, or is not unique."""
     text = printable(error.problem)
     if not (error.object and text.startswith(error.object)):  # a name keeps its spelling

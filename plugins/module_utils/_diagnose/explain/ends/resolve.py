@@ -13,8 +13,9 @@ from collections.abc import Collection, Sequence
 from typing import NamedTuple, Optional
 
 from ...._base.addresses import ips_of
-from ...._base.errors import Ambiguous, InvalidValue, NotFound, few
+from ...._base.errors import Ambiguous, InvalidValue, NotFound
 from ...._base.ovsdb.client import Client, Select
+from ...._base.text import few
 from ...._ovn.fault import Code, Fault
 from ...._ovn.graph.ports import Network, Row, is_address
 from ...._ovn.graph.routers import localnet

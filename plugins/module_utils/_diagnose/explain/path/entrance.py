@@ -13,8 +13,9 @@ from typing import NamedTuple, Optional
 with contextlib.suppress(ImportError):
     import netaddr
 
-from ...._base.errors import Ambiguous, InvalidValue, NotFound, few
+from ...._base.errors import Ambiguous, InvalidValue, NotFound
 from ...._base.ovsdb.client import Client, Select
+from ...._base.text import few
 from ...._ovn.graph.ports import Network, Row, is_address
 from ...._ovn.graph.routers import Router, Routers, UplinkPort, is_distributed, is_gateway, localnet
 from ...._ovn.southbound.read import native_rows, where

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from typing import NamedTuple, Optional
 
-from ...._base.errors import InvalidValue, NotFound, few
+from ...._base.errors import InvalidValue, NotFound
 from ...._base.ovsdb.client import Client
+from ...._base.text import few
 from ...._ovn.graph.ports import Row
 from ...._ovn.inside_host import Forward, forwards, inside
 from ...._ovn.southbound.chassis import chassis_info

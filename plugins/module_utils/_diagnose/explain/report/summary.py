@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Optional
 
-from ...._base.errors import printable
+from ...._base.text import printable
 from ...._ovn.command import Terminal, run_lines
 from ...._ovn.fault import Fault, Trait
 from ..ends.cluster_names import MARK, with_names

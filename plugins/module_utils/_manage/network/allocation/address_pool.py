@@ -17,7 +17,7 @@ from itertools import accumulate
 from typing import NamedTuple
 
 from ...._base.addresses import SubnetRange, text_of, version_of
-from ...._base.errors import Conflict, InvalidValue, OvsdbError
+from ...._base.errors import Conflict, InvalidValue, TaskError
 from ...._ovn.routes import size_of
 from ..definition.model import Link, Subnet, Uplink
 from ..definition.values import hosts
@@ -205,8 +205,8 @@ class AddressPool:
 
 
 def _in_use(
-    error: type[OvsdbError], need: Need, address: int, is_pinned: bool, problem: str, alternative: str = ""
-) -> OvsdbError:
+    error: type[TaskError], need: Need, address: int, is_pinned: bool, problem: str, alternative: str = ""
+) -> TaskError:
     """Return the error for an address that something else has.
 
     :param problem: continues the address.

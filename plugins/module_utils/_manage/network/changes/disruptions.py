@@ -15,7 +15,7 @@ from typing import NamedTuple, Optional
 
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import ips_of, version_of_text
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.network.names import InternalGroup
 from ...._ovn.network.records import NO_ROUTER, OFF, PortForward, SubnetRecord, Texts, WorkloadRecord
 from ...._ovn.network.rows import PORTS

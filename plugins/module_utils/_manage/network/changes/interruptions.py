@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from contextlib import closing, suppress
 
-from ...._base.errors import OvsdbError, printable
+from ...._base.errors import TaskError
 from ...._base.ovsdb.client import Client, Select
+from ...._base.text import printable
 from ...._ovn.network.records import Texts, Topic
 from ...._ovn.network.row_marks import subnet_marks
 from ...._ovn.network.rows import PORTS, SWITCHES, marked_by
@@ -76,7 +77,7 @@ def _running_ports(client: Client, southbound: Callable[[], Client], network: st
     if not ports:
         return hosts
 
-    with suppress(OvsdbError), closing(southbound()) as reader:
+    with suppress(TaskError), closing(southbound()) as reader:
         bindings, chassis = native_rows(reader, _BOUND, _CHASSIS)
         names = {row["_uuid"]: (row["name"], row["hostname"]) for row in chassis}
         own = {port["name"] for port in ports}

@@ -12,8 +12,8 @@ Only rows are compared, because a rollback has no options, and a manual change i
 
 from __future__ import annotations
 
-from ...._base.errors import printable
 from ...._base.ovsdb.client import Client
+from ...._base.text import printable
 from ...._ovn.network.stored import StoredNetwork
 from ...topology.planner.plan import TreePlan
 from .causes import causes_in

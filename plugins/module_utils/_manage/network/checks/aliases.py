@@ -14,7 +14,7 @@ from typing import Optional
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import version_of_text
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.network.rule_marks import any_rule_of, record_of
 from ...._ovn.network.rule_records import RuleRecord
 from ...._ovn.network.stored import StoredNetwork

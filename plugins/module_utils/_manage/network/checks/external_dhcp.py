@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ...._base.addresses import text_of
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.network.rule_marks import record_of
 from ...._ovn.network.rule_records import EndKind, RuleEnd
 from ...security_groups.security_groups import traffic_of

@@ -13,7 +13,7 @@ from itertools import chain, product
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import subnet_of, text_of, version_of_text
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.match.acl_terms import STOPS
 from ...._ovn.network.generated import router_filter_of
 from ...._ovn.network.names import internal_group_of

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping
 from ...._base.address_ranges import PRIVATE, AddressRanges
 from ...._base.addresses import SubnetRange, text_of, version_of_text
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.network.names import RowNames
 from ...._ovn.tables.known_bugs import CONFUSES_SWITCHES_OF_BALANCERS
 from ...._ovn.tables.releases import Version

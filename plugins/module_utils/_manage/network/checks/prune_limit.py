@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from typing import Optional
 
-from ...._base.errors import InvalidValue, few
+from ...._base.errors import InvalidValue
+from ...._base.text import few
 from ...._ovn.network.stored import StoredNetwork
 from ..allocation.allocate import AssignedAddresses
 from ..definition.model import DesiredNetwork

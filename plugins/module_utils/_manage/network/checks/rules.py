@@ -12,7 +12,7 @@ from itertools import product
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import text_of
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.network.records import UnmatchedRecord
 from ...security_groups.security_groups import traffic_of
 from ..allocation.allocate import Allocation

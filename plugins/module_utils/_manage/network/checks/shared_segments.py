@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.network.stored import StoredNetwork
 from ..allocation.foreign_rows import ForeignRows
 from ..definition.model import DesiredNetwork, segment_of

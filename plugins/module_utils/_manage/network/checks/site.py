@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterator, Sequence
 from ...._base.address_ranges import PRIVATE
 from ...._base.addresses import version_of_text
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
 from ...._base.ovsdb.client import Client, Select
+from ...._base.text import few
 from ...._ovn import inside_host
 from ...._ovn.failover import ADD_THIRD_CHASSIS, stop_together
 from ...._ovn.network.stored import StoredNetwork

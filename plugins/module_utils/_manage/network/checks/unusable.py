@@ -15,7 +15,7 @@ from typing import NamedTuple
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import version_of_text
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
+from ...._base.text import few
 from ...._ovn.network.rule_marks import record_of
 from ...._ovn.network.rule_records import EndKind
 from ...security_groups.security_groups import traffic_of

@@ -16,8 +16,9 @@ from typing import NamedTuple, Optional
 
 from ...._base.addresses import IPV6, SubnetRange, is_link_local, parse_numbers, text_of
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import Conflict, few
+from ...._base.errors import Conflict
 from ...._base.ovsdb.client import Client
+from ...._base.text import few
 from ...._ovn.network.row_marks import owner_of, workload_name
 from ...._ovn.relations import has_unknown_addresses
 from ...address_conflicts.model import AddressModel, Switch, holders_of, option, permitted

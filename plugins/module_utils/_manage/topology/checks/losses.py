@@ -10,8 +10,9 @@ from itertools import chain
 from typing import Any, Optional
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import InvalidValue, few
+from ...._base.errors import InvalidValue
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
+from ...._base.text import few
 from ...._ovn.match.acl_terms import STOPS
 from ...._ovn.network.generated import router_filter_of
 from ...._ovn.network.names import InternalGroup, RowNames, internal_group_of

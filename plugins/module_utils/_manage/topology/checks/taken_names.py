@@ -13,8 +13,9 @@ from collections.abc import Iterator
 from typing import Optional
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import Conflict, few
+from ...._base.errors import Conflict
 from ...._base.ovsdb.client import Client, Select, guard
+from ...._base.text import few
 from ...._ovn.tables.declare import Ref
 from ...._ovn.values import listed
 from ...rows.names import NameSearch

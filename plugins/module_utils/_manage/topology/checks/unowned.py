@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Container, Iterator
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
+from ...._base.text import few
 from ...rows.other_owners import is_marked
 from ..document.nodes import Kinds, Node
 from ..document.wording import Wording

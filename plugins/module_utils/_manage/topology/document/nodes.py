@@ -12,8 +12,9 @@ from itertools import chain
 from typing import Any, Callable, NamedTuple, Optional
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import InvalidValue, OvsdbError, printable
+from ...._base.errors import InvalidValue, TaskError
 from ...._base.ovsdb.schema import is_uuid
+from ...._base.text import printable
 from ...._ovn.match.columns import matches_in
 from ...._ovn.match.task import Matches
 from ...._ovn.network.row_marks import has_rule_mark
@@ -179,7 +180,7 @@ class DocumentProblem(NamedTuple):
     remedy: str = ""
 
     @classmethod
-    def from_error(cls, path: str, error: OvsdbError) -> DocumentProblem:
+    def from_error(cls, path: str, error: TaskError) -> DocumentProblem:
         """Return the problem for an error about the row at `path`. Its option is one of this row."""
         problem = ": ".join(filter(None, [*error.contexts, error.option, error.problem]))
         remedy = "; ".join(filter(None, [error.remedy, *error.notes]))
@@ -236,11 +237,11 @@ class Problems:
         """Add an error for the option or row at `path`."""
         self.append(DocumentProblem(path, problem, remedy))
 
-    def add_error(self, path: str, error: OvsdbError) -> None:
+    def add_error(self, path: str, error: TaskError) -> None:
         """Add an error that was raised for the row at `path`."""
         self.append(DocumentProblem.from_error(path, error))
 
-    def add_wrong_value(self, path: str, error: OvsdbError) -> None:
+    def add_wrong_value(self, path: str, error: TaskError) -> None:
         """Add an error that was raised for the option at `path`, without naming this option again."""
         self.add(path, printable(error.problem), printable(error.remedy or ""))
 

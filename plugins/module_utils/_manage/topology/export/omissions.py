@@ -10,8 +10,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import counted, few
 from ...._base.ovsdb.changes import uuids_in
+from ...._base.text import counted, few
 from ...._ovn.match.columns import matches_in
 from ..document.kinds import ROOTS, Kind, plural
 

@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from ...._base.errors import FEW, OvsdbError, counted
+from ...._base.errors import TaskError
+from ...._base.text import FEW, counted
 
 EVERY_WORKLOAD = "all"
 
@@ -34,7 +35,7 @@ class Interruption(NamedTuple):
         return any(spelling in names for spelling in spellings)
 
 
-class WouldInterrupt(OvsdbError):
+class WouldInterrupt(TaskError):
     """A change interrupts running workloads, and the task has not allowed that."""
 
     code = "would_interrupt"

@@ -16,9 +16,10 @@ from pathlib import Path
 from typing import Callable, Optional
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import Conflict, InvalidValue, NotFound, OvsdbError, few
+from ...._base.errors import Conflict, InvalidValue, NotFound, TaskError
 from ...._base.ovsdb.client import Client, invoking_user
 from ...._base.ovsdb.schema import check_text
+from ...._base.text import few
 from ...._ovn.marks import CLUSTER_OWNER
 from ...rows.operations import Operation
 from ..document.diff import count, digest
@@ -263,7 +264,7 @@ class Record:
         try:
             yield
         except BaseException:  # also the end of the task's time limit; it is raised again
-            with suppress(OvsdbError):  # without an answer, the change may have been made, so its backup stays
+            with suppress(TaskError):  # without an answer, the change may have been made, so its backup stays
                 if self._backup:
                     self.finish(Journal(client).has(self.id))
             raise

@@ -16,8 +16,8 @@ from typing import Any, NamedTuple, Optional
 
 from ...._base.addresses import ips_of, macs_of
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
 from ...._base.ovsdb.client import MANY, Client, Select
+from ...._base.text import few
 from ...._ovn.relations import ADDRESS_COLUMNS, address_entries
 from ...rows.current import StoredRow
 from ..document.kinds import DYNAMIC_ADDRESSES

@@ -9,10 +9,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import Client, Select
 from ...._base.ovsdb.schema import Schema
+from ...._base.text import few
 from ...._ovn.tables.columns import OWNER_KEY
 from ...._ovn.tables.declare import Ref
 from ...._ovn.tables.text_references import TEXT_REFERENCES, TextReference

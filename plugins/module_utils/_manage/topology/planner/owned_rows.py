@@ -15,8 +15,9 @@ from dataclasses import replace
 from typing import Any, Optional
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import Conflict, few
+from ...._base.errors import Conflict
 from ...._base.ovsdb.client import Select, guard
+from ...._base.text import few
 from ...._ovn.tables.columns import OWNER_KEY
 from ...._ovn.tables.nb_global import NB_GLOBAL
 from ...rows.current import StoredRow

@@ -14,9 +14,9 @@ from itertools import chain, islice
 from typing import Any, NamedTuple, Optional
 
 from ...._base.diagnostic import Diagnostic
-from ...._base.errors import few
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import Client, Select, guard, guard_existence
+from ...._base.text import few
 from ...._ovn.tables.columns import OWNER_KEY
 from ...rows.current import StoredRow
 from ...rows.operations import delete, update_references

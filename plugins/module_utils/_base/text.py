@@ -1,0 +1,32 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Lists, numbers and untrusted text in messages."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+FEW = 5
+# All control characters except tabs and line breaks, and those that change the direction of a text.
+_CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
+
+
+def few(names: Iterable[str], limit: int = FEW) -> str:
+    """Join the first names of a long list."""
+    listed = list(names)
+    shown = ", ".join(listed[:limit])
+    if len(listed) > limit:
+        return f"{shown} and {len(listed) - limit} more"
+    return shown
+
+
+def counted(number: int, noun: str) -> str:
+    """Return a number with its noun."""
+    return f"1 {noun}" if number == 1 else f"{number:,} {noun}s"
+
+
+def printable(text: str) -> str:
+    """Replace the characters with which a text of a database or host could hide or imitate lines of a terminal."""
+    return _CONTROL.sub("\N{REPLACEMENT CHARACTER}", text)
