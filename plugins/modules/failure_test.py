@@ -194,16 +194,14 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
-from ansible_collections.northbound.ovn.plugins.module_utils._task.copied_network import (
-    find_programs,
-    schema,
-)
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import COPY_SPEC, NB_SPEC, SB_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._task.proposed_network import copy_with_changes
+from ansible_collections.northbound.ovn.plugins.module_utils._task.sandbox_site import (
+    find_programs,
+    schema,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._task.sliced_site import SliceRequest, serve_slice
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.chassis import CHASSIS_PROGRAMS
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site import SITE_PROGRAMS
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.islands import islands_of_services
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.report import (
     FailureScope,
@@ -211,6 +209,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.re
     problems,
     run_failure_test,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.chassis import CHASSIS_PROGRAMS
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.site import SITE_PROGRAMS
 
 NAMES: dict[str, Any] = {"type": "list", "elements": "str", "default": []}
 SPEC: dict[str, Any] = {

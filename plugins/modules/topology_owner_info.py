@@ -131,7 +131,6 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.staged 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.checks.foreign_rules import foreign_rules
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.journal import Journal
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.managed_elsewhere import places
-from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import CopyChange
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage_network import chassis_of_site
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     NB_SPEC,
@@ -141,6 +140,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
     start,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.sandbox_change import SandboxChange
 
 DOCUMENT = {"owner": {"type": "str", "required": True}, "document": {"type": "dict", "required": True}}
 
@@ -150,7 +150,7 @@ def changing_owners(client: Client, params: dict[str, Any]) -> Iterator[str]:
     staged = StagedClient(client)
     for entry in params["documents"]:
         options = {**params, "owner": entry["owner"], "exact": True, "prune": True}
-        change = CopyChange(f"the document of {entry['owner']}", entry["document"], options)
+        change = SandboxChange(f"the document of {entry['owner']}", entry["document"], options)
         if change.apply(staged, partial(chassis_of_site, params)):
             yield entry["owner"]
 

@@ -270,8 +270,7 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
-from ansible_collections.northbound.ovn.plugins.module_utils._task.compare_copies import compare_copies
-from ansible_collections.northbound.ovn.plugins.module_utils._task.copy_change import EARLIER_SPEC, CopyChange
+from ansible_collections.northbound.ovn.plugins.module_utils._task.compare_sandboxes import compare_sandboxes
 from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import read
 from ansible_collections.northbound.ovn.plugins.module_utils._task.match_options import MATCH_SPEC, checked_matches
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
@@ -281,6 +280,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
     start,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.sandbox_change import EARLIER_SPEC, SandboxChange
 from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.expected import (
     ExpectedChanges,
@@ -329,9 +329,9 @@ def main() -> None:
         refuse_empty_values(written["expected"])
         entries = [parse_entry(entry) for entry in params["expected"]]
         document = read(module, params["src"]) if params["src"] else params["document"]
-        change = CopyChange("src" if params["src"] else "document", document, params, checked_matches(params))
+        change = SandboxChange("src" if params["src"] else "document", document, params, checked_matches(params))
         ranges = [addresses for entry in entries for addresses in entry.ranges]
-        changes, networks = compare_copies(module, change, deadline, ranges)
+        changes, networks = compare_sandboxes(module, change, deadline, ranges)
         if changes.simulated_because:
             message = f"ovn-trace has confirmed connections instead of real packets: {changes.simulated_because}"
             warn(module, [Diagnostic("simulated", "", message)])

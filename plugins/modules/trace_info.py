@@ -380,7 +380,7 @@ from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
-from ansible_collections.northbound.ovn.plugins.module_utils._task.lazy_copy import copy_as_proposed
+from ansible_collections.northbound.ovn.plugins.module_utils._task.lazy_sandbox import copy_as_proposed
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.one_packet import (

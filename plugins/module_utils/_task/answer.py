@@ -27,7 +27,7 @@ from .sliced_site import SliceRequest, serve_slice
 from .warning_module import warn
 
 if TYPE_CHECKING:
-    from .copied_network import CopySite
+    from .sandbox_site import CopySite
 
 AUTO = "auto"
 ANSWER_SPEC: dict[str, Any] = {
@@ -63,7 +63,7 @@ class _Copy:
 
     def run(self) -> Optional[str]:
         """Run the copy, and return the remote of its databases; `None` if no packets can answer."""
-        from .copied_network import run_copy  # other tasks start faster without this code
+        from .sandbox_site import run_copy  # other tasks start faster without this code
 
         with self._noted():
             self.remote, self._send, self.network = run_copy(
@@ -129,7 +129,7 @@ def answer(
     _check_options(params, obstacle)
     with ExitStack() as stack:
         if params["archive"] is not None:
-            from .copied_network import serve_archive
+            from .sandbox_site import serve_archive
 
             serve_archive(module, stack)
         site_server = _traced_server(params)
@@ -176,7 +176,7 @@ def _tools_for_copy(
     """Return the tools for a network that no site has as it is: a running copy, or else one that is only compiled."""
     if copy and copy.run():
         return _tools(module, stack, copy.remote)._replace(network=copy.network, observe=copy.observe, is_copy=True)
-    from .copied_network import compile_copy
+    from .sandbox_site import compile_copy
 
     remote, network = compile_copy(module, stack, copy_site, request)
     return _tools(module, stack, remote)._replace(network=network, observe=copy.observe if copy else None)

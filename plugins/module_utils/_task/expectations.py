@@ -26,9 +26,9 @@ from .._verify.reachability.outcomes import Tools
 from .._verify.reachability.reachability import check
 from .._verify.trace.program import checked_states
 from .answer import ANSWER_SPEC, answer
-from .copy_change import EARLIER_SPEC, PlannedChange
-from .lazy_copy import copy_as_proposed
+from .lazy_sandbox import copy_as_proposed
 from .module import has_change, has_no_site, southbound_queries
+from .sandbox_change import EARLIER_SPEC, PlannedChange
 from .sliced_site import SliceRequest
 
 Numbered = Mapping[int, dict[str, Any]]  # expectations by their position in the option

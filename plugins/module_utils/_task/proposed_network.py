@@ -27,10 +27,8 @@ from .._manage.network.definition.parse import is_network
 from .._manage.topology.apply import apply_topology
 from .._manage.topology.document.nodes import Problems, names_owners, nodes
 from .._manage.topology.ownership.options import Ownership
-from .._verify.copy.placement import SiteBindings
-from .._verify.copy.site import CompiledSite, CopyServer
-from .copied_network import Copied, needed_part, read_bindings, schema, whole_site
-from .copy_change import CopyChange, ReadChassis, changes, without_site
+from .._verify.sandbox.placement import SiteBindings
+from .._verify.sandbox.site import CompiledSite, SandboxServer
 from .document_file import read
 from .module import (
     NORTHBOUND,
@@ -39,6 +37,8 @@ from .module import (
     has_no_site,
     southbound_queries,
 )
+from .sandbox_change import ReadChassis, SandboxChange, changes, without_site
+from .sandbox_site import Copied, needed_part, read_bindings, schema, whole_site
 from .sliced_site import SliceRequest
 
 
@@ -92,7 +92,7 @@ def _read_placement(
     read_backup(backup, SOUTHBOUND)
     unpack(backup, f"{folder}/southbound.db")
     os.mkdir(f"{folder}/placement")
-    server = CopyServer(
+    server = SandboxServer(
         daemons, paths, f"{folder}/placement", schema(paths, "ovn-northd", "ovn-nb"), f"{folder}/southbound.db"
     )
     with closing(server.client(SOUTHBOUND)) as client:
@@ -121,7 +121,9 @@ def read_northbound(
         return None
     document = read(module, given, option) if isinstance(given, str) else given
     problems = Problems()
-    short = CopyChange(option, document, {"owner": None, "managed_elsewhere": None}) if is_network(document) else None
+    short = (
+        SandboxChange(option, document, {"owner": None, "managed_elsewhere": None}) if is_network(document) else None
+    )
     topology: Any = {} if short else document
     if isinstance(topology, dict):
         topology = {"nb_global": {}, **topology}  # ovn-northd needs this row

@@ -19,11 +19,11 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.program.daemons import DaemonFailed
-from .._verify.copy.site import SITE_PROGRAMS
+from .._verify.sandbox.site import SITE_PROGRAMS
 from .._verify.scratch.directory import ScratchDirectory
 from .._verify.scratch.site import NORTHBOUND, SOUTHBOUND, ScratchSite, check_is_ancestor
 from .._verify.trace.program import ProgramMissing
-from .copied_network import schema
+from .sandbox_site import schema
 
 _INVENTORY = "inventory.yml"
 # With the programs for the sandbox, which sends real packets.

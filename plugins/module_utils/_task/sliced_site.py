@@ -24,7 +24,7 @@ from .._ovn.slice.northbound import NorthboundSlice, check_size
 from .._ovn.slice.outline import NoSlice, SiteOutline
 from .._ovn.slice.rest import note_rest
 from .._ovn.slice.southbound import SouthboundSlice
-from .._verify.copy.site import serve_files
+from .._verify.sandbox.site import serve_files
 from .module import NORTHBOUND, SOUTHBOUND, has_change, has_no_site, tls
 
 _ATTEMPTS = 3  # to read a slice while none of its rows changes

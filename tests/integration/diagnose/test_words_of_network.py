@@ -14,12 +14,12 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.filter.overview import overview
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.picture.graph import graph
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 pytestmark = pytest.mark.slow
 

@@ -10,12 +10,12 @@ import subprocess
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.filter.groups_from_connections import groups_from_connections
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.lab_site import guide_block
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 DROP = {"unmatched": {"action": "drop", "log": True}}
 

@@ -13,8 +13,8 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import network_copy
-from ansible_collections.northbound.ovn.tests.support import copies
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox import sandbox
+from ansible_collections.northbound.ovn.tests.support import sandboxes
 from ansible_collections.northbound.ovn.tests.support.guides.network_guides import (
     INTERNET,
     check,
@@ -37,7 +37,7 @@ NETWORKS = networks_of("docs/guides/define-a-network.md")
 @pytest.fixture(params=list(suites()))
 def site(request: pytest.FixtureRequest, directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Networks]:
     started = Site(directory, request.param)
-    copies.install(request.param, monkeypatch)
+    sandboxes.install(request.param, monkeypatch)
     add_gateways(started.sb, "gw1")
     yield Networks(started.nb, started.sb)
     started.stop()
@@ -232,14 +232,14 @@ def test_networks_with_the_same_subnets_are_apart(site: Networks) -> None:
 @pytest.mark.slow
 def test_backends_stay_online_on_a_busy_machine(site: Networks, monkeypatch: pytest.MonkeyPatch) -> None:
     site.apply({**NETWORKS["shop"], "wait": "sb"})
-    explore = network_copy.explore
+    explore = sandbox.explore
 
     def stalled(*arguments: Any) -> Any:
-        monkeypatch.setattr(network_copy, "explore", explore)
+        monkeypatch.setattr(sandbox, "explore", explore)
         time.sleep(3)  # the fault: the hosts of the copy miss their health checks
         return explore(*arguments)
 
-    monkeypatch.setattr(network_copy, "explore", stalled)
+    monkeypatch.setattr(sandbox, "explore", stalled)
     check(site, rule("allow", INTERNET, {"load_balancers": ["website"]}))
 
 

@@ -12,10 +12,10 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.guides.pipelines import run
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 EXAMPLE = ROOT / "examples" / "repository"
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support import copies
+from ansible_collections.northbound.ovn.tests.support import sandboxes
 from ansible_collections.northbound.ovn.tests.support.guides.network_guides import INTERNET, check, networks_of, rule
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
@@ -21,7 +21,7 @@ pytestmark = pytest.mark.slow
 @pytest.fixture(params=list(suites()))
 def site(request: pytest.FixtureRequest, directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Networks]:
     started = Site(directory, request.param)
-    copies.install(request.param, monkeypatch)
+    sandboxes.install(request.param, monkeypatch)
     add_gateways(started.sb, "gw1")
     yield Networks(started.nb, started.sb)
     started.stop()

@@ -12,11 +12,11 @@ import subprocess
 import tarfile
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.guides.tutorial import blocks_of
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible, run_playbooks
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, ROOT
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 from ansible_collections.northbound.ovn.tests.support.scratch import daemons_in
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 

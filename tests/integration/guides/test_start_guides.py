@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.filter.overview import overview
-from ansible_collections.northbound.ovn.tests.support import copies
+from ansible_collections.northbound.ovn.tests.support import sandboxes
 from ansible_collections.northbound.ovn.tests.support.guides.network_guides import (
     INTERNET,
     check,
@@ -37,7 +37,7 @@ TWO_INTERFACES = "docs/guides/virtual-machines.md"
 @pytest.fixture
 def site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Networks]:
     started = Site(directory, RELEASE)
-    copies.install(RELEASE, monkeypatch)
+    sandboxes.install(RELEASE, monkeypatch)
     add_gateways(started.sb, "gw1")
     yield Networks(started.nb, started.sb)
     started.stop()

@@ -23,11 +23,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.outline 
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.connections import connections_record
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.rule_usage import rules_used
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.workloads import workloads
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 Row = dict[str, Any]
 

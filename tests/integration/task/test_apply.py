@@ -14,12 +14,12 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.responsive import wait_for_others
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository import change
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl, simulation
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 CONNECTS = [{"from": {"ports": ["web-1"]}, "to": {"ports": ["web-2"]}, "expect": "allow"}]
 

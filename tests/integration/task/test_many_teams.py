@@ -18,13 +18,13 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import shared_rows
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client, Select
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository import unaffected
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 SEEDS = [0, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(1, 12))]
 TEAMS = [f"t{number}" for number in range(6)]

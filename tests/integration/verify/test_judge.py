@@ -30,7 +30,6 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdi
     DROPPED,
     REJECTED,
 )
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.generators.document_coverage import reachable
 from ansible_collections.northbound.ovn.tests.support.generators.topologies import OUTSIDE, Generator, outside
 from ansible_collections.northbound.ovn.tests.support.generators.unusual_documents import later_version, unusual
@@ -41,6 +40,7 @@ from ansible_collections.northbound.ovn.tests.support.judges.faults import DAEMO
 from ansible_collections.northbound.ovn.tests.support.judges.site import running_site
 from ansible_collections.northbound.ovn.tests.support.judges.upstream_cases import FILES, differences, networks
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 from hypothesis import HealthCheck, Phase, given, seed, settings
 from hypothesis import strategies as st
 

@@ -20,8 +20,6 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network, is_address
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.delivery import deliver
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.hosts import Population
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.packets import probe
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.proof.source import FlowSource
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.ends import Ends
@@ -30,6 +28,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachabilit
     Proof,
     prove,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.delivery import deliver
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.hosts import Population
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addressing import Request, resolve
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.limits import limits
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import Program, TracedServer
@@ -43,11 +43,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdi
     UNRESOLVED,
     Verdict,
 )
-from ansible_collections.northbound.ovn.tests.support.copies import running_copy
 from ansible_collections.northbound.ovn.tests.support.judges.faults import Disturbance, disturbed
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import running_sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 Row = dict[str, Any]
@@ -290,7 +290,7 @@ def _lost(release: str, document: Row, examples: Sequence[tuple[Pair, Proof]]) -
     """
     ports = [row["name"] for switch in document["logical_switches"] for row in switch["ports"] if "type" not in row]
     with ExitStack() as stack:
-        running, databases, places = stack.enter_context(running_copy(release, document, ports))
+        running, databases, places = stack.enter_context(running_sandbox(release, document, ports))
         northbound, southbound = (
             stack.enter_context(closing(databases.client(name))) for name in ("OVN_Northbound", "OVN_Southbound")
         )

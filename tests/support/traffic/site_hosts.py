@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.forma
 from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.frames import UDP, Frame, IpPacket, mac_bytes
 from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.message import Message, Phase, Said
 from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.services import write_dhcp
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.ip_stack import Host, PhysicalRouter
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.ip_stack import Host, PhysicalRouter
 from ansible_collections.northbound.ovn.tests.support.traffic.frames import answer
 
 CLIENT = {4: "203.0.113.7", 6: "2001:db8:ffff::7"}

@@ -28,7 +28,7 @@ INDIRECT = [
     ("plugins/plugin_utils/_deploy/upgrade/reports.py", "upgrade"),
     ("plugins/plugin_utils/_manage/kubernetes/controller.py", "kubernetes"),  # packed, and imported by a text
     ("plugins/plugin_utils/_diagnose/overview/page.css", "demo"),
-    ("plugins/module_utils/_verify/copy/network_copy.py", "kernel"),
+    ("plugins/module_utils/_verify/sandbox/sandbox.py", "kernel"),
     ("roles/ovn_relay/tasks/main.yml", "relay"),
     ("roles/ovn_bgp/tasks/main.yml", "evpn"),
     ("molecule/kernel/image/boot.sh", "ipsec"),

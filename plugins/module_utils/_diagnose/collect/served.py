@@ -8,7 +8,7 @@ from __future__ import annotations
 from ..._base.diagnostic import Diagnostic
 from ..._base.errors import InvalidValue, TaskError
 from ..._base.program.daemons import Daemons
-from ..._verify.copy.site import serve_files
+from ..._verify.sandbox.site import serve_files
 from .archive import unpack_databases
 
 

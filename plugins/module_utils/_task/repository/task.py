@@ -34,11 +34,11 @@ from ..._manage.repository.write import RepositoryWriter
 from ..._manage.topology.history.backup_files import Backups
 from ..._manage.topology.history.record import Record, last_change
 from ..._manage.topology.ownership.source import Source
-from ..copy_change import PlannedChange
 from ..document_file import read
 from ..manage_document import interruptions_of_network, journal_of_site, summarize_network
 from ..manage_network import chassis_of_site
 from ..module import southbound_queries
+from ..sandbox_change import PlannedChange
 from ..time_limit import limit_work
 
 

@@ -16,7 +16,7 @@ from ..._ovn.slice.finder import IslandFinder
 from ..._ovn.slice.island import Island
 from ..._ovn.slice.outline import NoSlice, SiteOutline
 from ..._verify.reachability.islands import NamedIslands
-from ..copied_network import MOST_PORTS
+from ..sandbox_site import MOST_PORTS
 
 
 def unaffected_expectations(staged: StagedClient, expectations: Sequence[dict[str, Any]]) -> list[int]:

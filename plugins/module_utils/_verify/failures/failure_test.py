@@ -16,10 +16,10 @@ from ..._base.program.daemons import DaemonFailed
 from ..._ovn.failover import ADD_THIRD_CHASSIS
 from ..._ovn.graph.routers import UplinkPort
 from ..._ovn.southbound.read import HA_CHASSIS, HA_GROUPS, candidates, native_rows
-from ..copy.conversation import ConversationResult, Question
-from ..copy.ip_stack import Host
-from ..copy.network_copy import NetworkCopy
-from ..copy.placement import Layout
+from ..sandbox.conversation import ConversationResult, Question
+from ..sandbox.ip_stack import Host
+from ..sandbox.placement import Layout
+from ..sandbox.sandbox import Sandbox
 from .gateway_services import GatewayService
 
 _CHASSIS = Select("Chassis", (), ("_uuid", "name"))
@@ -83,7 +83,7 @@ class FailureTest:
 
     def __init__(
         self,
-        copy: NetworkCopy,
+        copy: Sandbox,
         southbound: Client,
         places: Layout,
         hosts: Mapping[str, list[Host]],

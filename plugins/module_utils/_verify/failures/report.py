@@ -18,15 +18,15 @@ from ..._base.program.daemons import Daemons
 from ..._base.text import few
 from ..._ovn.graph.omitted import read_omitted
 from ..._ovn.graph.ports import Network
-from ..copy.conversation import ConversationResult
-from ..copy.hosts import Population
-from ..copy.network_copy import NetworkCopy
-from ..copy.placement import Layout, SiteBindings, gateway_chassis, layout, witnesses, workload_homes
-from ..copy.site import CompiledSite
 from ..reachability.explanation import Explainer
-from ..reachability.in_copy import claim
+from ..reachability.in_sandbox import claim
 from ..reachability.observation import observation
 from ..reachability.outcomes import Simulation, combine
+from ..sandbox.conversation import ConversationResult
+from ..sandbox.hosts import Population
+from ..sandbox.placement import Layout, SiteBindings, gateway_chassis, layout, witnesses, workload_homes
+from ..sandbox.sandbox import Sandbox
+from ..sandbox.site import CompiledSite
 from ..trace.verdict import UNKNOWN
 from .failure_test import RETURN, Failure, FailureTest, ServiceState
 from .gateway_services import GatewayService, GatewayServices
@@ -99,7 +99,7 @@ def run_failure_test(
         needed = [*_workloads(asked, homes), *witnesses(network, homes, gateways)]
         places = layout(southbound, network, needed, site, gateways=gateways)
 
-        with closing(NetworkCopy(daemons, programs, schema, databases, places)) as copy:
+        with closing(Sandbox(daemons, programs, schema, databases, places)) as copy:
             if claim(copy, network, places):
                 network = Network(southbound, northbound)
             test = FailureTest(

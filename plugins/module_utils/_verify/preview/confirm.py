@@ -13,11 +13,11 @@ from typing import Any, NamedTuple, Optional
 from ..._base.ovsdb.client import Client
 from ..._base.program.run import Run
 from ..._ovn.graph.ports import Network
-from ..copy.site import CompiledSite
 from ..proof.model import OUTSIDE
 from ..proof.question import Example
 from ..reachability.every_packet import traces
 from ..reachability.rule import PACKETS, SIMULATION, Observation, Ruling, who_is_right
+from ..sandbox.site import CompiledSite
 from ..trace.program import Program, TracedServer
 from ..trace.reader import Reader
 from ..trace.report import deciding_step

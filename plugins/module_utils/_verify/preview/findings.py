@@ -13,7 +13,6 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import ips_of
 from ..._base.ovsdb.client import Select
-from ..copy.site import CompiledSite
 from ..proof.bdd import NOTHING
 from ..proof.effects import backends
 from ..proof.model import OUTSIDE, Model
@@ -21,6 +20,7 @@ from ..proof.question import IsolationQuestion, many_frames
 from ..proof.source import FlowSource
 from ..reachability.every_packet import reason
 from ..reachability.rule import SIMULATION
+from ..sandbox.site import CompiledSite
 from .affected import affected, check_size
 from .arrivals import NetworkArrivals
 from .confirm import PacketPath, Witness, WitnessedPath, changed_rule, responsible

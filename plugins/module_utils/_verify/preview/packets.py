@@ -16,15 +16,15 @@ from ..._base.packets.formats import sctp, tcp, udp
 from ..._base.packets.frames import ICMP, ICMPV6, SCTP, TCP, UDP, IpPacket
 from ..._base.program.daemons import Daemons
 from ..._ovn.graph.ports import Network
-from ..copy.delivery import FrameQuestion, deliver
-from ..copy.hosts import ExternalHost, Population
-from ..copy.network_copy import NetworkCopy
-from ..copy.placement import Layout, layout
-from ..copy.site import CompiledSite
 from ..proof.question import CLIENT_PORT, PROTOCOLS, Example, IsolationQuestion
-from ..reachability.in_copy import claim
+from ..reachability.in_sandbox import claim
 from ..reachability.observation import observation
 from ..reachability.rule import Observation, is_unavailable
+from ..sandbox.delivery import FrameQuestion, deliver
+from ..sandbox.hosts import ExternalHost, Population
+from ..sandbox.placement import Layout, layout
+from ..sandbox.sandbox import Sandbox
+from ..sandbox.site import CompiledSite
 from .virtual_ports import VirtualPort, read_virtual_ports
 
 _INIT = 1  # of SCTP
@@ -88,7 +88,7 @@ class Packets:
             places = layout(southbound, network, sorted(ports.intersection(types)))
             with (
                 self._daemons.inner() as daemons,
-                closing(NetworkCopy(daemons, self._programs, self._schema, site, places, deliver)) as copy,
+                closing(Sandbox(daemons, self._programs, self._schema, site, places, deliver)) as copy,
             ):
                 hosts = Population(northbound, network, places, _unknown_receivers(sendable, known)).hosts()
                 probes = [probe(sample.example, places, number) for number, sample in enumerate(sendable)]

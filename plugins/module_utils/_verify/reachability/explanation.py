@@ -14,7 +14,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..._ovn.graph.ports import Network
 from ..._ovn.graph.routers import Routers
 from ..._ovn.southbound.read import native_rows
-from ..copy.learned_routes import can_learn
+from ..sandbox.learned_routes import can_learn
 from ..trace import report
 from ..trace.packet import Packet
 from ..trace.parse import FlowKey, Step

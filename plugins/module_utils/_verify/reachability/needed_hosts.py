@@ -18,7 +18,7 @@ from ..._base.packets.frames import group_mac
 from ..._ovn.graph.ports import SECURED, Address, Network, Row
 from ..._ovn.graph.walk import walk
 from ..._ovn.southbound.read import items, native_rows
-from ..copy.hosts import ExternalHost, next_hops, virtual_addresses
+from ..sandbox.hosts import ExternalHost, next_hops, virtual_addresses
 from .expect import DENY, Check
 
 _ROWS = (

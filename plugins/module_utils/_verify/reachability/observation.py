@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..._ovn.graph.ports import Network
-from ..copy.conversation import ConversationResult
-from ..copy.flow_reports import Event, FlowReport
 from ..proof.actions import actions_of
+from ..sandbox.conversation import ConversationResult
+from ..sandbox.flow_reports import Event, FlowReport
 from ..trace.parse import Step
 from .rule import Observation, Stop
 

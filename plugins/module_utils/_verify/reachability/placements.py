@@ -12,8 +12,8 @@ from typing import NamedTuple
 
 from ..._ovn.graph.ports import Network
 from ..._ovn.match.locality import Dependence
-from ..copy.other_placements import PortPair, chassis_of_ports, other_placements, shares_chassis
-from ..copy.placement import Layout
+from ..sandbox.other_placements import PortPair, chassis_of_ports, other_placements, shares_chassis
+from ..sandbox.placement import Layout
 from ..trace.chassis_rules import ChassisRules
 from .expect import Check
 from .rule import Observation

@@ -25,7 +25,7 @@ from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text
 from ..._ovn.southbound.scratch import SCRATCH_MARK
 from ..._ovn.southbound.wait import synchronise
-from ..copy.site import QUIET
+from ..sandbox.site import QUIET
 from .directory import ScratchDirectory
 
 _NORTHD = "ovn-northd"

@@ -15,12 +15,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program, suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 NB, SB = "databases/OVN_Northbound.db", "databases/OVN_Southbound.db"
 RELEASE = list(suites())[-1]

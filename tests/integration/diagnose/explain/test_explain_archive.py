@@ -10,12 +10,12 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program, suites
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 pytestmark = pytest.mark.nightly
 

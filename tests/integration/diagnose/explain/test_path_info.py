@@ -14,12 +14,12 @@ from typing import Any, NamedTuple
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn import inside_host
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace import causes, verdict
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl, ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 Result = dict[str, Any]
 NETWORK = """

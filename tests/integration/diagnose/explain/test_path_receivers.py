@@ -18,11 +18,11 @@ from ansible_collections.northbound.ovn.tests.integration.diagnose.explain.test_
     Result,
     ask,
 )
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 MORE = """
 lsp-add db db-2 -- lsp-set-addresses db-2 "02:00:00:00:01:02 10.2.0.12 fd00:2::12"

@@ -22,7 +22,6 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects.off
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.ports import check_backends_have_started
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.health import observed
 from ansible_collections.northbound.ovn.tests.support.network_databases import add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
@@ -31,6 +30,7 @@ from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites
 from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 from ansible_collections.northbound.ovn.tests.support.traffic.two_gateways import (
     ACTIVE,
     PORT,

@@ -21,8 +21,8 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 from ansible_collections.northbound.ovn.tests.support.traffic.pod_packets import Case, Probe, Row, differences
 
 TABLES = yaml.safe_load(Path(__file__).with_name("admin_policies.yml").read_text())

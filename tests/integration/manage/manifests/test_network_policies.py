@@ -18,11 +18,11 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.filter.kubernetes_objects import kubernetes_objects
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 PODS = [f"{namespace}/{pod}" for namespace in "xyz" for pod in "abc"]
 ADDRESSES = {pod: f"10.{1 + number // 3}.0.{10 + number % 3}" for number, pod in enumerate(PODS)}

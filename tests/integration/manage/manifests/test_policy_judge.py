@@ -20,8 +20,8 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups import text
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests import network_policy, selectors
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.judges.policies import Generator
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 from ansible_collections.northbound.ovn.tests.support.traffic.pod_packets import differences
 
 RELEASE = os.environ.get("RELEASE") or "25.03"

@@ -14,10 +14,10 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.meaning.generator import random_site
 from ansible_collections.northbound.ovn.tests.support.meaning.judge import judge, smallest_failure
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 pytestmark = pytest.mark.slow
 FIXED_SEEDS = (7, 1159)

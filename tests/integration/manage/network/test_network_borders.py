@@ -17,12 +17,12 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.judges.arrivals import Arrivals, Packets
 from ansible_collections.northbound.ovn.tests.support.network_databases import DUAL_UPLINK, add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 from netaddr import IPAddress, IPSet
 
 Row = dict[str, Any]

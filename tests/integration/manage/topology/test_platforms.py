@@ -16,11 +16,11 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.filter.diagram import diagram
 from ansible_collections.northbound.ovn.tests.integration.task.test_inventory import inventory
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
 
 # Ports of Neutron. Another port with the name web-1 is reserved, and no server uses it.

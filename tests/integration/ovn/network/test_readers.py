@@ -12,11 +12,11 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.names import InternalGroup, RowNames
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 pytestmark = [pytest.mark.slow, pytest.mark.parametrize("name", ["my-shop", "1shop"])]
 RELEASE = list(suites())[-1]

@@ -24,13 +24,13 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice import n
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.change import RowVersions, slices_of_change
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.outline import NoSlice
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.slice.southbound import SouthboundSlice
-from ansible_collections.northbound.ovn.plugins.module_utils._task import copied_network
+from ansible_collections.northbound.ovn.plugins.module_utils._task import sandbox_site
 from ansible_collections.northbound.ovn.plugins.module_utils._task.sliced_site import SliceRequest, cut_northbound
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.tenants import add_chassis, apply, bind_ports, remotes
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 Options = dict[str, Any]
 NEWEST = max(suites())
@@ -272,7 +272,7 @@ def test_whole_site_if_a_slice_can_be_wrong(asked: Comparison) -> None:
 
 @pytest.mark.slow
 def test_limit_of_ports_is_that_of_the_slice(asked: Comparison, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(copied_network, "MOST_PORTS", 10)
+    monkeypatch.setattr(sandbox_site, "MOST_PORTS", 10)
     for change in ({}, {"with": with_rule("red", "db")}):
         task = {"expectations": OF_RED[:1], **change}
         assert asked.whole("reachability", task)["answered_by"] == "simulation"

@@ -14,7 +14,6 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.content import read_content
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
@@ -23,6 +22,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT, prog
 from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import NAMES, RELEASES, schema_of
 from ansible_collections.northbound.ovn.tests.support.runner import Result, load, run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import site_with
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 OLDEST, *_others, NEWEST = RELEASES
 # --part would take a bare number for the programs of a release

@@ -13,15 +13,15 @@ from typing import Any
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.open_ports import _allowed
-from ansible_collections.northbound.ovn.tests.support.copies import install
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.guides.playbook_output import answer_of
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
 
 Result = dict[str, Any]
@@ -482,14 +482,14 @@ def test_gateways_that_are_late(file: str, monkeypatch: pytest.MonkeyPatch) -> N
 def test_probes_that_are_late(file: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """The failover ends before the first probe, as with fast BFD on a busy machine. It is still an interruption."""
     install(NEWEST, monkeypatch)
-    ask = NetworkCopy.ask_at_once
+    ask = Sandbox.ask_at_once
 
-    def ask_late(copy: NetworkCopy, *arguments: Any) -> Any:
+    def ask_late(copy: Sandbox, *arguments: Any) -> Any:
         # BFD packets pass while it asks
         wait_for(lambda: ask(copy, *arguments) is not None and copy.has_noticed(), "the gateways have noticed")
         return ask(copy, *arguments)
 
-    monkeypatch.setattr(NetworkCopy, "ask_at_once", ask_late)
+    monkeypatch.setattr(Sandbox, "ask_at_once", ask_late)
     result = run_module("failure_test", {"src": file, "chassis": ["gw1"]})
     assert {entry["name"] for entry in result["failures"][0]["services"] if entry["seconds"]} == EDGE
     assert result["summary"][1].startswith("gw1 fails: 3 continue through gw2 after ")

@@ -10,14 +10,14 @@ from itertools import product
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._task import compare_copies
+from ansible_collections.northbound.ovn.plugins.module_utils._task import compare_sandboxes
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview import affected, kinds
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.preview.expected import service_of
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.meaning.generator import PORTS, random_edit, random_site
 from ansible_collections.northbound.ovn.tests.support.network_databases import team
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 pytestmark = pytest.mark.slow
 SERVICES = [(protocol, port) for protocol in (1, 6, 17, 47) for port in (22, *PORTS)]
@@ -39,7 +39,7 @@ def _omitted(monkeypatch: pytest.MonkeyPatch) -> set[str]:
         addresses.update(found.omitted_addresses)
         return found
 
-    monkeypatch.setattr(compare_copies, "omit_alike_workloads", omit)
+    monkeypatch.setattr(compare_sandboxes, "omit_alike_workloads", omit)
     return addresses
 
 

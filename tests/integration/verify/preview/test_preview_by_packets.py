@@ -12,13 +12,16 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._task import compare_copies
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.fewer_chassis import use_one_chassis
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import keep_active_gateways, layout
+from ansible_collections.northbound.ovn.plugins.module_utils._task import compare_sandboxes
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.fewer_chassis import use_one_chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.placement import (
+    keep_active_gateways,
+    layout,
+)
 from ansible_collections.northbound.ovn.tests.integration.verify.preview.test_topology_preview import preview
-from ansible_collections.northbound.ovn.tests.support.copies import site as created
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, warning_texts
+from ansible_collections.northbound.ovn.tests.support.sandboxes import site as created
 
 Document = dict[str, Any]
 
@@ -123,7 +126,7 @@ def test_decided(
     found = compare(release, before, after, tmp_path)
     assert [shown.startswith(line) for shown in found["summary"]] == [True], found["summary"]
     assert [row["confirmed_by"] for kind in ("opened", "closed", "moved") for row in found[kind]] == ["packets"]
-    monkeypatch.setattr(compare_copies, "CHASSIS_PROGRAMS", ("missing-program",))
+    monkeypatch.setattr(compare_sandboxes, "CHASSIS_PROGRAMS", ("missing-program",))
     simulated = compare(release, before, after, tmp_path)
     if line.startswith("moves") and release > "23.03":  # newer releases of ovn-trace can follow this packet
         assert [row["confirmed_by"] for row in simulated["moved"]] == ["simulation"]
@@ -180,7 +183,7 @@ def test_what_may_be_opened_counts_as_opened(tmp_path: Path, monkeypatch: pytest
     assert [
         row["confirmed_by"] for row in compare(release, *change, tmp_path, fail_on=["opened"], fails=UNMET)["opened"]
     ] == ["packets"]
-    monkeypatch.setattr(compare_copies, "CHASSIS_PROGRAMS", ("missing-program",))
+    monkeypatch.setattr(compare_sandboxes, "CHASSIS_PROGRAMS", ("missing-program",))
     found = compare(release, *change, tmp_path, fail_on=["opened"], fails=UNMET)
     assert (found["opened"], [row["may_be"] for row in found["unknown"]]) == ([], [["opened"]])
     compare(release, *change, tmp_path, fail_on=["closed"])

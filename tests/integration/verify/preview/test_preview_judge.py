@@ -13,13 +13,12 @@ from typing import NamedTuple
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conversation import Question
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.hosts import ExternalHost, Population
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.conversation import Question
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.hosts import ExternalHost, Population
 from ansible_collections.northbound.ovn.tests.integration.verify.preview.test_topology_preview import (
     _in_ranges,
     preview,
 )
-from ansible_collections.northbound.ovn.tests.support.copies import running_copy
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.samples.preview_networks import (
     FAR,
@@ -32,6 +31,7 @@ from ansible_collections.northbound.ovn.tests.support.samples.preview_networks i
     network,
     ports_of,
 )
+from ansible_collections.northbound.ovn.tests.support.sandboxes import running_sandbox
 
 RELEASES = list(suites())
 HOSTS = {**WORKLOADS, "world": "192.0.2.100"}
@@ -51,7 +51,7 @@ def deliveries(release: str, features: frozenset[str]) -> set[Delivery]:
     """Let each host connect to each address, and return the requests that a host has accepted."""
     requests = [request for request in product(HOSTS, DESTINATIONS, (22, 80)) if HOSTS[request[0]] != request[1]]
     questions = [Question(sender, HOSTS[sender], destination, "tcp", port) for sender, destination, port in requests]
-    with running_copy(release, network(features), list(WORKLOADS)) as (copy, site, places):
+    with running_sandbox(release, network(features), list(WORKLOADS)) as (copy, site, places):
         with closing(site.client("OVN_Northbound")) as northbound, closing(site.client("OVN_Southbound")) as southbound:
             outside = [ExternalHost(HOSTS["world"])]
             hosts = Population(northbound, Network(southbound, northbound), places, outside).hosts()

@@ -9,7 +9,6 @@ from collections import Counter
 from collections.abc import Iterable
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.judges.placements import (
     Row,
     acl,
@@ -21,6 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.judges.placements import (
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 TO_C = 'outport == "c" && ip'
 BY_GROUP = [acl(f"inport == @senders && {TO_C}")]

@@ -13,9 +13,9 @@ from ansible_collections.northbound.ovn.tests.integration.verify.reachability.te
     NEWEST,
     expect,
 )
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 NETWORK = """
 dhcp_relays: [{name: campus, servers: 192.0.2.67}]

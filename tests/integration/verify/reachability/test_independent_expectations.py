@@ -15,9 +15,9 @@ from ansible_collections.northbound.ovn.tests.integration.verify.reachability.te
     acl,
     expect,
 )
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 Result = dict[str, Any]
 A, B, DB, WORLD = ({"ports": [name]} for name in ("a", "b", "db", "world"))

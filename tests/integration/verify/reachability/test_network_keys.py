@@ -13,11 +13,11 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.failures.gateway_services import GatewayServices
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 Options = dict[str, Any]
 NEWEST = list(suites())[-1]

@@ -17,11 +17,11 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.from_file import TASK_OPTIONS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import KEYS
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import next_step
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.hostile import NEWEST_CORE, play
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 Result = dict[str, Any]
 NEWEST = list(suites())[-1]

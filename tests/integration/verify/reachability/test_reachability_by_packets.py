@@ -12,13 +12,13 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._task.copied_network import find_programs
+from ansible_collections.northbound.ovn.plugins.module_utils._task.sandbox_site import find_programs
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import ProgramMissing
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 Result = dict[str, Any]
 NEWEST = list(suites())[-1]

@@ -15,10 +15,10 @@ from ansible_collections.northbound.ovn.tests.integration.verify.reachability.te
     acl,
     expect,
 )
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 Result = dict[str, Any]
 GATEWAY = "02:00:00:00:04:01"

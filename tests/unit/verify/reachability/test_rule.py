@@ -8,9 +8,6 @@ from __future__ import annotations
 from typing import Optional
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conversation import ConversationResult
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.flow_reports import Event, FlowReport, end_of
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.paths import MOST, Choices, explore
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.expect import Check
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.outcomes import Outcome
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability.reachability import meets
@@ -21,6 +18,13 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachabilit
     Stop,
     who_is_right,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.conversation import ConversationResult
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.flow_reports import (
+    Event,
+    FlowReport,
+    end_of,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.paths import MOST, Choices, explore
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.addressing import Request
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.parse import Step
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.verdict import Verdict

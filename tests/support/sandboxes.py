@@ -14,16 +14,16 @@ from typing import Any
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import chassis
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy import site as _site
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import (
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox import chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox import site as _site
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.placement import (
     Layout,
     SiteBindings,
     keep_active_gateways,
     layout,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site import CompiledSite
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.sandbox import Sandbox
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.site import CompiledSite
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program_of, schemas, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
@@ -54,13 +54,13 @@ def site(release: str, document: dict[str, Any]) -> Iterator[tuple[Daemons, Comp
 
 
 @contextmanager
-def running_copy(
+def running_sandbox(
     release: str,
     document: dict[str, Any],
     needed: Sequence[str],
     bindings: SiteBindings | None = None,
     redundant: bool = False,
-) -> Iterator[tuple[NetworkCopy, CompiledSite, Layout]]:
+) -> Iterator[tuple[Sandbox, CompiledSite, Layout]]:
     """Run the network of a document, with these ports. With `redundant`, other gateways can take over."""
     with site(release, document) as (daemons, created):
         if not redundant:
@@ -69,5 +69,5 @@ def running_copy(
         created.start()
         with closing(created.client("OVN_Southbound")) as southbound:
             places = layout(southbound, Network(southbound), needed, bindings)
-        with closing(NetworkCopy(daemons, programs(release), str(schemas("vswitch")[0]), created, places)) as started:
+        with closing(Sandbox(daemons, programs(release), str(schemas("vswitch")[0]), created, places)) as started:
             yield started, created, places

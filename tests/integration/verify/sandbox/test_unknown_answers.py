@@ -13,18 +13,18 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability import in_copy
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.reachability import in_sandbox
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.integration.verify.preview.test_topology_preview import preview
 from ansible_collections.northbound.ovn.tests.integration.verify.reachability.test_reachability_by_packets import (
     acl,
     expect,
 )
-from ansible_collections.northbound.ovn.tests.support.copies import install
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 Row = dict[str, Any]
 NEWEST = list(suites())[-1]
@@ -396,7 +396,7 @@ def test_learned_route(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     assert [row["to"] for row in preview(site, document, sb_remotes=site.sb.remotes)["closed"]] == [["public"]]
     # A copy that lacks something of the site ends the packet at the routing table, which is no evidence.
     monkeypatch.setattr(
-        "ansible_collections.northbound.ovn.plugins.module_utils._task.copied_network.add_learned_routes",
+        "ansible_collections.northbound.ovn.plugins.module_utils._task.sandbox_site.add_learned_routes",
         lambda *dummy: None,
     )
     assert [check["verdict"] for check in run_module("reachability", question, fails=UNMET)["failures"]] == [
@@ -595,9 +595,9 @@ def test_number_of_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> N
         routes = [route(f"10.{other}.0.0/24", f"10.99.0.{other}") for other in (1, 2) if other != node and join]
         net.router(chr(96 + node), (node, {}), *join, options={"chassis": f"node-{node}"}, static_routes=routes)
     monkeypatch.setattr(
-        in_copy,
-        "NetworkCopy",
-        lambda *given: (started.append([place.name for place in given[-1].chassis]), NetworkCopy(*given))[1],
+        in_sandbox,
+        "Sandbox",
+        lambda *given: (started.append([place.name for place in given[-1].chassis]), Sandbox(*given))[1],
     )
     given = options(NEWEST, tmp_path, net, monkeypatch)
     run_module(
@@ -623,7 +623,7 @@ def test_number_of_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> N
     assert ["at most 16" in text for text in warning_texts(found)] == [True]
 
 
-def _daemons(copy: NetworkCopy, name: str) -> list[int]:
+def _daemons(copy: Sandbox, name: str) -> list[int]:
     return [chassis._controller if name == "ovn-controller" else chassis._switch for chassis in copy._chassis.values()]
 
 
@@ -632,13 +632,13 @@ def _daemons(copy: NetworkCopy, name: str) -> list[int]:
 def test_stalled_daemon(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The daemon stands still from the first packet until the copy waits for it."""
     stalled: list[int] = []
-    ask, settle = NetworkCopy.ask_at_once, NetworkCopy.settle
+    ask, settle = Sandbox.ask_at_once, Sandbox.settle
 
     def resume() -> None:
         for pid in stalled:
             os.kill(pid, signal.SIGCONT)
 
-    def stalling(copy: NetworkCopy, *given: Any) -> Any:
+    def stalling(copy: Sandbox, *given: Any) -> Any:
         if not stalled:
             answer_, flow_reports = copy._answer, copy.wire.flow_reports
             stalled.extend(_daemons(copy, name))
@@ -654,8 +654,8 @@ def test_stalled_daemon(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPat
                 monkeypatch.setattr(copy.wire, "flow_reports", lambda: (resume(), flow_reports())[1])
         return ask(copy, *given)
 
-    monkeypatch.setattr(NetworkCopy, "ask_at_once", stalling)
-    monkeypatch.setattr(NetworkCopy, "settle", lambda copy: (resume(), settle(copy))[1])
+    monkeypatch.setattr(Sandbox, "ask_at_once", stalling)
+    monkeypatch.setattr(Sandbox, "settle", lambda copy: (resume(), settle(copy))[1])
     given = options(NEWEST, tmp_path, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]), monkeypatch)
     found = run_module(
         "reachability",
@@ -671,10 +671,10 @@ def test_stalled_daemon(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPat
 
 def test_daemon_that_dies(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The simulation would not see that the reply is dropped, so it must not answer instead."""
-    net, ask = Document(), NetworkCopy.ask_at_once
+    net, ask = Document(), Sandbox.ask_at_once
     net.switch(1, vm("a", 1, 11), vm("b", 1, 12), acls=[acl('inport == "b" && ip', "drop", 1, "from-lport")])
     monkeypatch.setattr(
-        NetworkCopy,
+        Sandbox,
         "ask_at_once",
         lambda copy, *given: (os.kill(_daemons(copy, "ovs-vswitchd")[0], signal.SIGKILL), ask(copy, *given))[1],
     )

@@ -12,7 +12,7 @@ from contextlib import closing
 from ..._base.packets import openflow, openflow_groups
 from ..._base.packets.openflow_groups import Group
 from ..._base.program.daemons import DaemonFailed
-from .chassis import CopyChassis
+from .chassis import SandboxChassis
 from .marked_packets import unmark_at_tunnels
 
 MOST_BUCKETS = 256  # of a group that is read and pinned; so many fit into one message
@@ -22,7 +22,7 @@ _AT_ONCE = 500  # requests; more could fill the socket, because Open vSwitch sto
 class Bridge:
     """Lets flows report their packets, and decides which bucket a group selects. ovn-controller notices neither."""
 
-    def __init__(self, chassis: CopyChassis) -> None:
+    def __init__(self, chassis: SandboxChassis) -> None:
         self._chassis = chassis
         self._connection = _Connection(chassis, openflow.VERSION, openflow.SUBSCRIBE)
         self._groups: dict[int, Group] = {}  # those that can be pinned, as ovn-controller has installed them
@@ -114,7 +114,7 @@ class Bridge:
 class _Connection:
     """A connection with one version of OpenFlow. It connects at its first use, and then sends `greeting`."""
 
-    def __init__(self, chassis: CopyChassis, version: int, greeting: bytes) -> None:
+    def __init__(self, chassis: SandboxChassis, version: int, greeting: bytes) -> None:
         self._chassis = chassis
         self._version = version
         self._greeting = greeting

@@ -80,7 +80,7 @@ class _Watching(Client):
             return super().transact(operations)
 
 
-class CopyServer:
+class SandboxServer:
     """An ovsdb-server.
 
     :param programs: the paths of the programs, by name.
@@ -103,7 +103,7 @@ class CopyServer:
         return _Watching(self._daemons, database, self.remote)
 
 
-class CompiledSite(CopyServer):
+class CompiledSite(SandboxServer):
     """The databases of a network, and its ovn-northd.
 
     :param northbound: the file of the Northbound, which the site changes.

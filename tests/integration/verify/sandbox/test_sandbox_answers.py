@@ -16,11 +16,11 @@ import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import DaemonFailed, Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conversation import Question
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.hosts import Population
-from ansible_collections.northbound.ovn.tests.support.copies import running_copy
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.conversation import Question
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.hosts import Population
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.sandboxes import running_sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 # Each switch has the subnet 10.N.0.0/24 with a router at .1, and each router the address 192.0.2.N outside.
@@ -254,7 +254,7 @@ def test_answers(release: str) -> None:
     questions = [
         Question(sender, None, to, protocol, port, "quiet.example") for sender, to, protocol, port in QUESTIONS
     ]
-    with running_copy(release, NETWORK, ports) as (running, databases, places):
+    with running_sandbox(release, NETWORK, ports) as (running, databases, places):
         with (
             closing(databases.client("OVN_Northbound")) as northbound,
             closing(databases.client("OVN_Southbound")) as southbound,
@@ -307,7 +307,7 @@ logical_routers:
 def test_gateways(release: str) -> None:
     """The first question already finds the gateway, and the first one after a failure the other gateway."""
     questions = [Question("web", None, FAR, "tcp", 80), Question("wire", None, "192.0.2.11", "tcp", 80)]
-    with running_copy(release, GATEWAYS, ["web", "other", "wire"], redundant=True) as (running, databases, places):
+    with running_sandbox(release, GATEWAYS, ["web", "other", "wire"], redundant=True) as (running, databases, places):
         with (
             closing(databases.client("OVN_Northbound")) as northbound,
             closing(databases.client("OVN_Southbound")) as southbound,

@@ -19,7 +19,7 @@ from typing import NamedTuple, Optional, Union
 
 from ..._base.packets.frames import mac_bytes
 from ..._base.program.daemons import DaemonFailed, Daemons
-from .chassis import CopyChassis
+from .chassis import SandboxChassis
 from .flow_reports import FlowReport, FlowWatcher
 
 _LENGTH = struct.Struct("!H")  # precedes each frame
@@ -171,7 +171,7 @@ class Wire:
     def __init__(
         self,
         daemons: Daemons,
-        running: Sequence[CopyChassis],
+        running: Sequence[SandboxChassis],
         networks: Mapping[str, VlanLink],
         parents: Mapping[str, VlanLink],
     ) -> None:

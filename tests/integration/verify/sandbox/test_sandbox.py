@@ -19,15 +19,15 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import DaemonFailed, Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import (
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.placement import (
     SiteBindings,
     keep_active_gateways,
     layout,
 )
-from ansible_collections.northbound.ovn.tests.support.copies import running_copy, site
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
+from ansible_collections.northbound.ovn.tests.support.sandboxes import running_sandbox, site
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traffic.frames import ends, packet
 
@@ -91,7 +91,7 @@ def frame(payload: bytes, **fields: Any) -> bytes:
     return packet(given, payload)
 
 
-def arrives(running: NetworkCopy, sender: str, data: bytes, mark: bytes) -> tuple[str, str]:
+def arrives(running: Sandbox, sender: str, data: bytes, mark: bytes) -> tuple[str, str]:
     """Send a frame, and return the port at which it arrives, and its addresses.
 
     The host outside answers a request for its address.
@@ -109,7 +109,7 @@ def arrives(running: NetworkCopy, sender: str, data: bytes, mark: bytes) -> tupl
 
 @pytest.mark.parametrize("release", suites())
 def test_frames(release: str) -> None:
-    with running_copy(release, NETWORK, ["web-1", "web-2", "box"]) as (running, dummy, places):
+    with running_sandbox(release, NETWORK, ["web-1", "web-2", "box"]) as (running, dummy, places):
         assert {place.name: (place.ports, place.networks) for place in places.chassis} == CHASSIS
         near = frame(b"tunnel", destination="10.1.0.12", destination_mac="02:00:00:00:01:12")
         assert arrives(running, "web-1", near, b"tunnel") == ("web-2", "10.1.0.11 > 10.1.0.12:6")
@@ -132,7 +132,7 @@ def test_requested_host() -> None:
         offline=(),
         with_router_macs=(),
     )
-    with running_copy(list(suites())[-1], NETWORK, ["web-1", "web-2"], cast(SiteBindings, running_site)) as (
+    with running_sandbox(list(suites())[-1], NETWORK, ["web-1", "web-2"], cast(SiteBindings, running_site)) as (
         running,
         dummy,
         places,
@@ -146,7 +146,7 @@ def test_without_namespaces(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
     """Some containers allow no network namespace, or lack unshare."""
     (tmp_path / "unshare").symlink_to("/bin/false")
     monkeypatch.setenv("PATH", str(tmp_path), prepend=":")
-    with running_copy(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, _layout):
+    with running_sandbox(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, _layout):
         near = frame(b"tunnel", destination="10.1.0.12", destination_mac="02:00:00:00:01:12")
         assert arrives(running, "web-1", near, b"tunnel") == ("web-2", "10.1.0.11 > 10.1.0.12:6")
 
@@ -157,7 +157,7 @@ def test_broadcast() -> None:
     document = {
         "logical_switches": [{"name": "lan", "ports": [{"name": name, "addresses": ["unknown"]} for name in names]}]
     }
-    with running_copy(list(suites())[-1], document, names) as (running, dummy, _layout):
+    with running_sandbox(list(suites())[-1], document, names) as (running, dummy, _layout):
         running.wire.send("vm0", frame(b"everybody", destination="10.1.0.255", destination_mac="ff:ff:ff:ff:ff:ff"))
         waiting = set(names[1:])
         for port, found in running.wire.receive(time.monotonic() + 30):
@@ -327,7 +327,7 @@ def test_failed_daemon() -> None:
 
 
 def test_switch_that_ends() -> None:
-    with running_copy(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, places):
+    with running_sandbox(list(suites())[-1], NETWORK, ["web-1", "web-2"]) as (running, dummy, places):
         os.kill(running._chassis[places.chassis[0].name]._switch, signal.SIGKILL)
         with pytest.raises(DaemonFailed, match="ended"):
             list(running.wire.receive(time.monotonic() + 60))

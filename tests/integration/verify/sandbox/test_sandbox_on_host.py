@@ -18,12 +18,12 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import DaemonFailed, is_running
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.site import wait_until
-from ansible_collections.northbound.ovn.tests.support.copies import install, site
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.site import wait_until
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install, site
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, TASK_TIMEOUT
 
 NEWEST = list(suites())[-1]

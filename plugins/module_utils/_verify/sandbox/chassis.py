@@ -17,7 +17,7 @@ from ..._base.errors import InvalidValue
 from ..._base.ovsdb.client import Select
 from ..._base.program.daemons import DaemonFailed, Daemons
 from ..._ovn.southbound.read import native_rows
-from .site import QUIET, CopyServer, wait_until
+from .site import QUIET, SandboxServer, wait_until
 
 CHASSIS_PROGRAMS = ("ovs-vswitchd", "ovn-controller")
 _INTEGRATION = "br-int"
@@ -54,7 +54,7 @@ class Place:
     tunnel: str = "geneve"
 
 
-class CopyChassis:
+class SandboxChassis:
     """A chassis. It starts in steps, so that several can start at once.
 
     :param number: distinguishes the chassis; from 1.
@@ -66,7 +66,7 @@ class CopyChassis:
         self._programs = programs
         self._folder = f"{daemons.folder}/chassis{number}"
         os.mkdir(self._folder)
-        self._server = CopyServer(daemons, programs, self._folder, schema)
+        self._server = SandboxServer(daemons, programs, self._folder, schema)
         self.name = place.name
         self._place = place
         self.openflow = f"{self._folder}/{_INTEGRATION}.mgmt"
@@ -151,7 +151,7 @@ class CopyChassis:
             settings["ovn-chassis-mac-mappings"] = ",".join(macs)
         return settings
 
-    def join(self, others: Iterable[CopyChassis]) -> None:
+    def join(self, others: Iterable[SandboxChassis]) -> None:
         """Wait for the interfaces, start ovn-controller, and connect the tunnels to other chassis."""
         with (
             closing(self._daemons.connect(self._switch, self._control)) as control,

@@ -18,14 +18,14 @@ from ..._base.program.daemons import Daemons
 from ..._ovn.graph.ports import Network, Row
 from ..._ovn.graph.routers import reachable
 from ..._ovn.southbound.wait import synchronise
-from ..copy.conversation import ConversationResult, Question, finish
-from ..copy.fewer_chassis import merge_chassis
-from ..copy.flow_reports import FlowReport
-from ..copy.hosts import Population
-from ..copy.network_copy import NetworkCopy
-from ..copy.other_placements import remove_chassis
-from ..copy.placement import Layout, SiteBindings, layout
-from ..copy.site import CompiledSite
+from ..sandbox.conversation import ConversationResult, Question, finish
+from ..sandbox.fewer_chassis import merge_chassis
+from ..sandbox.flow_reports import FlowReport
+from ..sandbox.hosts import Population
+from ..sandbox.other_placements import remove_chassis
+from ..sandbox.placement import Layout, SiteBindings, layout
+from ..sandbox.sandbox import Sandbox
+from ..sandbox.site import CompiledSite
 from ..trace.addressing import destination_of
 from ..trace.causes import unannounced
 from ..trace.chassis_rules import ChassisRules
@@ -76,7 +76,7 @@ class Tester(NamedTuple):
             usual = placements.with_tunnels(usual)
 
             def send(daemons: Daemons, places: Layout, asked: Sequence[Check]) -> Round:
-                with closing(NetworkCopy(daemons, self.programs, self.schema, self.databases, places)) as copy:
+                with closing(Sandbox(daemons, self.programs, self.schema, self.databases, places)) as copy:
                     answers = ask(copy, northbound, southbound, places, asked, needed)
                 observer = _Observer(network, places, needed, foreign, self.site, self.failed)
                 seen = {}
@@ -216,7 +216,7 @@ def _gateways(network: Network, check: Check) -> list[str]:
 
 
 def ask(
-    copy: NetworkCopy,
+    copy: Sandbox,
     northbound: Client,
     southbound: Client,
     places: Layout,
@@ -287,7 +287,7 @@ def _is_off(places: Layout, *ports: Optional[str]) -> str:
     return ""
 
 
-def claim(copy: NetworkCopy, network: Network, places: Layout) -> bool:
+def claim(copy: Sandbox, network: Network, places: Layout) -> bool:
     """Let the parents of virtual ports announce their addresses, as keepalived does. Return whether there are any."""
     has_claimed = False
     for name, parent in places.others.items():

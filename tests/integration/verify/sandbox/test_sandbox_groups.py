@@ -12,12 +12,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conversation import Question
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.ip_stack import Host
-from ansible_collections.northbound.ovn.tests.support.copies import install, running_copy
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.conversation import Question
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.ip_stack import Host
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import install, running_sandbox
 
 NUMBERS = {"client": 10, "web-1": 11, "web-2": 12}
 PORTS = [{"name": name, "addresses": [f"02:00:00:00:01:{number} 10.1.0.{number}"]} for name, number in NUMBERS.items()]
@@ -79,7 +79,7 @@ def test_selection_fields_apply_after_each_backend_was_tested(release: str) -> N
         for name, number in NUMBERS.items()
     }
     question = Question("client", None, "10.96.0.1", "tcp", 80)
-    with running_copy(release, network(sticky), [*NUMBERS]) as (running, dummy, _layout):
+    with running_sandbox(release, network(sticky), [*NUMBERS]) as (running, dummy, _layout):
         (paths,) = running.examine(hosts, [question])
         assert {answer.answered_by for answer in paths} == {"web-1", "web-2"}
         answers = running.ask(hosts, [question] * 30)

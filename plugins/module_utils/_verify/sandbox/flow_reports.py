@@ -17,7 +17,7 @@ from ..._base.packets.openflow import PacketIn
 from ..._ovn.southbound.read import native_rows
 from ..proof.actions import REFUSES, actions_of, is_rule, name_of
 from .bridge import Bridge
-from .chassis import CopyChassis
+from .chassis import SandboxChassis
 
 Row = dict[str, Any]
 Group = tuple[str, int]  # a chassis, and its OpenFlow group that chooses a backend or a route
@@ -114,7 +114,7 @@ def _options(actions: str) -> int:
 class FlowWatcher:
     """Watches the flows of all running chassis."""
 
-    def __init__(self, running: Iterable[CopyChassis]) -> None:
+    def __init__(self, running: Iterable[SandboxChassis]) -> None:
         self._stack = ExitStack()
         self._bridges = {chassis.name: self._stack.enter_context(closing(Bridge(chassis))) for chassis in running}
 

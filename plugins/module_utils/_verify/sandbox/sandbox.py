@@ -17,7 +17,7 @@ from ..._base.program.daemons import Daemons
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.southbound.wait import synchronise
 from ..proof.actions import is_rule
-from .chassis import CopyChassis
+from .chassis import SandboxChassis
 from .conversation import CLIENT_PORTS, PORTLESS, ConversationResult, Question
 from .conversation import ask as converse  # pylint takes the method of this name for it
 from .flow_reports import FlowWatcher
@@ -45,7 +45,7 @@ _NOT_ALIVE = "OVN did not find all next hops and backends in the sandbox alive i
 _DOUBT = "a packet took more steps than a userspace datapath allows; the kernel datapath has no such limit"
 
 
-class NetworkCopy:
+class Sandbox:
     """Chassis that run the network of a site.
 
     :param site: the databases, which ovn-northd has compiled.
@@ -65,10 +65,10 @@ class NetworkCopy:
         self._site = site
         self._answer = answer
         self._chassis = {
-            place.name: CopyChassis(daemons, programs, schema, number, place)
+            place.name: SandboxChassis(daemons, programs, schema, number, place)
             for number, place in enumerate(layout.chassis, 1)
         }
-        self._failed: dict[str, CopyChassis] = {}
+        self._failed: dict[str, SandboxChassis] = {}
         running = list(self._chassis.values())
         with closing(site.client("OVN_Northbound")) as northbound:
             check_quickly(northbound)

@@ -25,26 +25,26 @@ from .._ovn.slice.change import RowVersions, slices_of_change
 from .._ovn.slice.outline import NoSlice
 from .._ovn.southbound.unchecked_backends import use_unchecked_backends
 from .._ovn.southbound.vxlan import uses_vxlan
-from .._verify.copy.chassis import CHASSIS_PROGRAMS
-from .._verify.copy.fewer_chassis import use_one_chassis
-from .._verify.copy.learned_routes import add_learned_routes
-from .._verify.copy.liveness import assume_alive
-from .._verify.copy.site import SITE_PROGRAMS, CompiledSite
 from .._verify.preview.confirm import Witness
 from .._verify.preview.findings import CompiledNetwork, ConnectionChanges, compiled
 from .._verify.preview.kinds import omit_alike_workloads
 from .._verify.preview.labels import Labels
 from .._verify.preview.packets import Packets
 from .._verify.proof.bdd import TooLarge
-from .copied_network import copy_northbound, find_programs, read_learned_routes, schema, start_slice
-from .copy_change import CopyChange, ReadChassis, earlier_changes, without_site
+from .._verify.sandbox.chassis import CHASSIS_PROGRAMS
+from .._verify.sandbox.fewer_chassis import use_one_chassis
+from .._verify.sandbox.learned_routes import add_learned_routes
+from .._verify.sandbox.liveness import assume_alive
+from .._verify.sandbox.site import SITE_PROGRAMS, CompiledSite
 from .manage_network import chassis_of_site
 from .module import NORTHBOUND, southbound
 from .proposed_network import read_northbound
+from .sandbox_change import ReadChassis, SandboxChange, earlier_changes, without_site
+from .sandbox_site import copy_northbound, find_programs, read_learned_routes, schema, start_slice
 
 
-def compare_copies(
-    module: AnsibleModule, change: CopyChange, deadline: float, ranges: Collection[AddressRanges]
+def compare_sandboxes(
+    module: AnsibleModule, change: SandboxChange, deadline: float, ranges: Collection[AddressRanges]
 ) -> tuple[ConnectionChanges, list[CompiledNetwork]]:
     """Return the connections that a change opens and closes, and the networks before and after it.
 
@@ -138,7 +138,7 @@ def _with_earlier(
     daemons: Daemons,
     paths: dict[str, str],
     northbound: str,
-    earlier: list[CopyChange],
+    earlier: list[SandboxChange],
     chassis: ReadChassis,
 ) -> str:
     """Return a file with the Northbound after some changes. Both copies start from it, so their rows are the same."""

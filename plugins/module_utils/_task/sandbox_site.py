@@ -28,13 +28,13 @@ from .._ovn.slice.northbound import NorthboundSlice
 from .._ovn.slice.outline import NoSlice
 from .._ovn.southbound.read import native_rows
 from .._ovn.southbound.unchecked_backends import never_started_backends, use_unchecked_backends
-from .._verify.copy.chassis import CHASSIS_PROGRAMS
-from .._verify.copy.learned_routes import LearnedRoute, add_learned_routes, can_learn, learned_routes
-from .._verify.copy.liveness import assume_alive
-from .._verify.copy.placement import SiteBindings, check_chassis, keep_active_gateways
-from .._verify.copy.site import SITE_PROGRAMS, CompiledSite, check_loaded
-from .._verify.reachability.in_copy import Tester
+from .._verify.reachability.in_sandbox import Tester
 from .._verify.reachability.outcomes import Observe
+from .._verify.sandbox.chassis import CHASSIS_PROGRAMS
+from .._verify.sandbox.learned_routes import LearnedRoute, add_learned_routes, can_learn, learned_routes
+from .._verify.sandbox.liveness import assume_alive
+from .._verify.sandbox.placement import SiteBindings, check_chassis, keep_active_gateways
+from .._verify.sandbox.site import SITE_PROGRAMS, CompiledSite, check_loaded
 from .._verify.trace.program import OtherRelease, ProgramMissing
 from .module import (
     NORTHBOUND,

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 from itertools import combinations
 
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.chassis import Place
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.other_placements import (
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.chassis import Place
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.other_placements import (
     chassis_of_ports,
     other_placements,
     shares_chassis,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import HYPERVISOR, Layout
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.placement import HYPERVISOR, Layout
 
 FREE = [f"vm-{number}" for number in range(30)]
 PLACES = Layout(

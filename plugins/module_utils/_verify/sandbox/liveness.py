@@ -16,7 +16,7 @@ from itertools import chain
 from ..._base.ovsdb.client import Client, Select, map_mutations
 from ..._base.packets.formats import BFD
 from ..._ovn.southbound.read import Row, native_rows
-from .chassis import CopyChassis
+from .chassis import SandboxChassis
 from .conversation import PortCables, attend
 from .ip_stack import Host
 
@@ -55,7 +55,7 @@ def assume_alive(northbound: Client, closed: Collection[tuple[str, int]]) -> Non
     northbound.transact([{**without_bfd, "where": [["bfd", "==", ["uuid", uuid]]]} for uuid in alive])
 
 
-def is_noticed(running: Collection[CopyChassis]) -> bool:
+def is_noticed(running: Collection[SandboxChassis]) -> bool:
     """Return whether all chassis know which others are alive."""
     alive = [chassis.ip for chassis in running]
     return all(chassis.knows(alive) for chassis in running)
@@ -70,7 +70,7 @@ class Liveness:
     def __init__(
         self,
         southbound: Client,
-        chassis: Collection[CopyChassis],
+        chassis: Collection[SandboxChassis],
         wire: PortCables,
         hosts: Mapping[str, Sequence[Host]],
         settle: Callable[[], None],

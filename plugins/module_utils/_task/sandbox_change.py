@@ -39,7 +39,7 @@ def without_site(dummy: DesiredNetwork) -> Optional[list[ChassisNetworks]]:
     return None
 
 
-class CopyChange:
+class SandboxChange:
     """A document of either form. It is checked at once, before any daemon starts.
 
     :param option: the option that has it.
@@ -105,18 +105,18 @@ class PlannedChange(NamedTuple):
         client.transact(self.operations)
 
 
-def changes(params: Mapping[str, Any]) -> list[CopyChange | PlannedChange]:
+def changes(params: Mapping[str, Any]) -> list[SandboxChange | PlannedChange]:
     """Return the documents of `with_earlier`, and then that of `with`. One can need the rows of another."""
     if isinstance(params["with"], PlannedChange):
         return [params["with"]]
-    return [*earlier_changes(params), CopyChange("with", params["with"], params)]
+    return [*earlier_changes(params), SandboxChange("with", params["with"], params)]
 
 
-def earlier_changes(params: Mapping[str, Any]) -> list[CopyChange]:
+def earlier_changes(params: Mapping[str, Any]) -> list[SandboxChange]:
     """Return the documents of `with_earlier`, if the module has this option."""
     earlier = []
     for number, entry in enumerate(params.get("with_earlier") or ()):
         if entry["owner"] is None and not is_network(entry["document"]):
             raise InvalidValue("missing; only a network definition needs none", option=f"with_earlier[{number}].owner")
-        earlier.append(CopyChange(f"with_earlier[{number}]", entry["document"], {**params, "owner": entry["owner"]}))
+        earlier.append(SandboxChange(f"with_earlier[{number}]", entry["document"], {**params, "owner": entry["owner"]}))
     return earlier

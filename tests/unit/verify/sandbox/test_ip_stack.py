@@ -20,12 +20,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.frame
     crc32c,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._base.packets.message import Message, Phase
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conversation import (
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.conversation import (
     ConversationResult,
     Question,
     ask,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.ip_stack import Host, PhysicalRouter
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.ip_stack import Host, PhysicalRouter
 
 _MACS = {name: f"02:00:00:00:00:0{number}" for number, name in enumerate(("web", "db", "gateway"), 1)}
 Filter = Callable[[Frame, Optional[Message]], Optional[Frame]]

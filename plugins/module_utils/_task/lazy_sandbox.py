@@ -15,7 +15,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 if TYPE_CHECKING:
     from .._base.program.daemons import Daemons
-    from .copied_network import Copied
+    from .sandbox_site import Copied
     from .sliced_site import SliceRequest
 
 

@@ -5,7 +5,7 @@
 beside ovn-trace.
 
 Each workload asks one on the other chassis, through a router, for an open port and for one that an ACL closes. Run it
-with `make bench`, or `tools/env python tests/benchmark/bench_copy.py [--ports N] [--acls N]`.
+with `make bench`, or `tools/env python tests/benchmark/bench_sandbox.py [--ports N] [--acls N]`.
 """
 
 from __future__ import annotations
@@ -20,14 +20,14 @@ from typing import Any
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / ".cache"))
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.graph.ports import Network
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.conversation import Question
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.hosts import Population
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.network_copy import NetworkCopy
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.copy.placement import layout
-from ansible_collections.northbound.ovn.tests.support.copies import programs, site
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.conversation import Question
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.hosts import Population
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.placement import layout
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.programs import schemas, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.sandboxes import programs, site
 
 OPEN, CLOSED = 80, 8000
 GROUP = 10  # ports in a port group
@@ -133,13 +133,13 @@ def main() -> None:
                 rows = Network(southbound)
                 places = layout(southbound, rows, [*names[0], *names[1]])
                 with closing(
-                    NetworkCopy(daemons, programs(release), str(schemas("vswitch")[0]), databases, places)
-                ) as network_copy:
+                    Sandbox(daemons, programs(release), str(schemas("vswitch")[0]), databases, places)
+                ) as sandbox:
                     hosts = Population(northbound, rows, places, []).hosts()
                     ready = time.monotonic()
-                    network_copy.ask(hosts, questions)
+                    sandbox.ask(hosts, questions)
                     blind = time.monotonic()
-                    answers = network_copy.examine(hosts, questions)
+                    answers = sandbox.examine(hosts, questions)
                     end = time.monotonic()
             simulated = simulate(release, databases.remote, questions)
         assert all(
