@@ -35,7 +35,7 @@
       block:
         - name: Change and test the site
           module_defaults: # not for the rescue, which must work even if one of these variables is wrong
-            northbound.ovn.repository:
+            northbound.ovn.internal_repository:
               content: "{{ __ovn_repository.content }}"
               given:
                 diff: "{{ ansible_diff_mode }}"
@@ -57,7 +57,7 @@
                 reachability: "{{ __ovn_tests | combine(__ovn_timeout, {'answer_by': ovn_apply_answer_by | default('auto', true)}) }}"
           block:
             - name: Compare, test and apply the documents
-              northbound.ovn.repository:
+              northbound.ovn.internal_repository:
                 step: apply
               register: __ovn_outcome
               diff: true # a change of others that prevents a rollback is shown also without --diff

@@ -20,7 +20,7 @@
   vars_files: [vars/backups.yml, vars/operation.yml]
   tasks:
     - name: Find the servers of the databases
-      northbound.ovn.ovsdb_member_info:
+      northbound.ovn.internal_ovsdb_member_info:
         databases: >-
           {{ (['OVN_Northbound', 'OVN_Southbound'] if inventory_hostname in groups['ovn_central'] else [])
              + (['OVN_IC_Northbound', 'OVN_IC_Southbound'] if inventory_hostname in groups['ovn_interconnect'] | default([]) else []) }}
@@ -57,9 +57,10 @@
           ansible.builtin.import_tasks: tasks/stopped.yml
 
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: >-
-          {{ __ovn_run | northbound.ovn.plan('backup_answer', __ovn_results, __ovn_copies + ([__ovn_fetch_directory] if ovn_backup_fetch is defined else [])) }}
+          {{ __ovn_run
+             | northbound.ovn.internal_plan('backup_answer', __ovn_results, __ovn_copies + ([__ovn_fetch_directory] if ovn_backup_fetch is defined else [])) }}
       run_once: true
       vars:
         __ovn_results: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='__ovn_backup', default={}) | list }}"

@@ -32,7 +32,7 @@
     - name: Find the chassis of the port
       block:
         - name: Check the variables
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: capture_settings
             refusal: Nothing was captured.
             given:
@@ -54,7 +54,7 @@
           when: inventory_hostname != __ovn_reachable | first
 
         - name: Read the port of the container
-          northbound.ovn.container_info:
+          northbound.ovn.internal_container_info:
             names: ["{{ __ovn_capture_name.split(':') | last }}"]
           register: __ovn_capture_containers
           loop: "{{ __ovn_capture_runtime }}"
@@ -72,14 +72,14 @@
           when: __ovn_capture_containers is not failed and __ovn_capture_containers is not unreachable
 
         - name: Find the host of the chassis
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: capture_host
             refusal: Nothing was captured.
             given:
               containers: "{{ __ovn_capture_by_host }}"
               central: "{{ inventory_hostname }}"
               point: "{{ __ovn_capture_point }}"
-              hosts: "{{ dict(__ovn_capture_chassis | northbound.ovn.plan('chassis_names', hostvars) | zip(__ovn_capture_chassis)) }}"
+              hosts: "{{ dict(__ovn_capture_chassis | northbound.ovn.internal_plan('chassis_names', hostvars) | zip(__ovn_capture_chassis)) }}"
           register: __ovn_capture_host
           vars:
             __ovn_capture_chassis: "{{ groups['ovn_chassis'] | default([]) }}"
@@ -119,7 +119,7 @@
       ansible.builtin.set_fact:
         __ovn_capture_unreachable: "{{ [__ovn_capture_host.host] if __ovn_capture_ping is unreachable else [] }}"
         __ovn_capture_answer: >-
-          {{ __ovn_evidence | northbound.ovn.plan('capture_answer', __ovn_capture_host.host, __ovn_capture_ping, __ovn_captured, __ovn_kept, hostvars,
+          {{ __ovn_evidence | northbound.ovn.internal_plan('capture_answer', __ovn_capture_host.host, __ovn_capture_ping, __ovn_captured, __ovn_kept, hostvars,
                                                             silent=ansible_play_hosts_all | reject('in', __ovn_reachable) | list) }}
 
 - name: Report the result

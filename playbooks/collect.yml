@@ -23,7 +23,7 @@
     - name: Refuse invalid variables
       block:
         - name: Check the variables
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: collect_settings
             refusal: Nothing was collected.
             given:
@@ -52,7 +52,7 @@
   ignore_unreachable: true
   tasks:
     - name: Fetch the logs and the state of the daemons
-      northbound.ovn.evidence_fetch:
+      northbound.ovn.internal_evidence_fetch:
         roles: "{{ ['central', 'chassis'] | select('in', group_names | select('match', 'ovn_') | map('replace', 'ovn_', '', 1) | list) | list }}"
         size: "{{ __ovn_evidence.of_host }}"
       register: __ovn_collect_state
@@ -72,14 +72,14 @@
   ignore_unreachable: true
   tasks:
     - name: Choose the hosts with the newest databases
-      northbound.ovn.plan:
+      northbound.ovn.internal_plan:
         name: database_sources
         reported: {found: __ovn_collect_state.databases}
       register: __ovn_collect_databases
       run_once: true
 
     - name: Fetch each database from the first host that provides it
-      northbound.ovn.evidence_fetch:
+      northbound.ovn.internal_evidence_fetch:
         database: "{{ item.database }}"
         size: "{{ __ovn_evidence.of_database }}"
       loop: "{{ __ovn_collect_databases.sources }}"
@@ -94,7 +94,7 @@
     - name: Pack the files
       block:
         - name: Write the archive on the control node
-          northbound.ovn.evidence_archive:
+          northbound.ovn.internal_evidence_archive:
             dest: "{{ __ovn_evidence.dest }}"
             size: "{{ __ovn_evidence.size }}"
             health: "{{ __ovn_health | default({}) }}"
@@ -118,4 +118,4 @@
     - name: End with the answer
       ansible.builtin.import_tasks: tasks/answer.yml
       vars:
-        __ovn_answer: "{{ __ovn_evidence | northbound.ovn.plan('collect_answer', __ovn_collected, __ovn_kept, hostvars) }}"
+        __ovn_answer: "{{ __ovn_evidence | northbound.ovn.internal_plan('collect_answer', __ovn_collected, __ovn_kept, hostvars) }}"

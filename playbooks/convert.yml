@@ -65,13 +65,13 @@
   vars_files: [vars/databases.yml, vars/backups.yml]
   tasks:
     - name: Read the members of the clusters
-      northbound.ovn.ovsdb_member_info:
+      northbound.ovn.internal_ovsdb_member_info:
       register: __ovn_found
 
     - name: Refuse an unsafe conversion
       block:
         - name: Plan which members change their protocol
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: conversion_plan
             reported: {found: __ovn_found.members}
             given: {members: "{{ __ovn_names_raft }}"}
@@ -166,8 +166,8 @@
   vars_files: [vars/hosts.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: >-
-          {{ __ovn_run | northbound.ovn.plan('conversion_answer',
+          {{ __ovn_run | northbound.ovn.internal_plan('conversion_answer',
                __ovn_plan | default({}), ovn_databases_mode | default('raft'), ovn_tls | default(true) | bool) }}
       run_once: true

@@ -48,7 +48,7 @@
           ansible.builtin.import_tasks: tasks/compare_central.yml
 
         - name: Find the central hosts that differ
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: central_differences
             reported: {found: __ovn_central_found}
             given:
@@ -110,7 +110,7 @@
           vars: {__ovn_others_continue: true}
 
     - name: Find the chassis that differ
-      northbound.ovn.plan:
+      northbound.ovn.internal_plan:
         name: chassis_differences
         reported: {found: __ovn_controller_found}
       register: __ovn_chassis_plan
@@ -461,8 +461,8 @@
   tags: always
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_this_run | northbound.ovn.plan('deploy_answer') }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_this_run | northbound.ovn.internal_plan('deploy_answer') }}"
       run_once: true
       when: not __ovn_part_of_operation | default(false)
       vars:
@@ -474,7 +474,7 @@
           chassis: "{{ __ovn_chassis_differing }}"
           gateways: >-
             {{ __ovn_registry_readers | map('extract', hostvars, '__ovn_deploy_gateways') | select('defined') | first | default({}) }}
-          chassis_names: "{{ (groups['ovn_chassis'] | default([])) | northbound.ovn.plan('chassis_names', hostvars) }}"
+          chassis_names: "{{ (groups['ovn_chassis'] | default([])) | northbound.ovn.internal_plan('chassis_names', hostvars) }}"
           without_ipsec: "{{ __ovn_ipsec_report.unprepared | default([]) }}"
           certificates: >-
             {{ ansible_play_hosts | map('extract', hostvars, '__ovn_pki_found') | select('defined') if __ovn_central_result.first | default(false) else [] }}

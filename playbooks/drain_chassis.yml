@@ -23,7 +23,7 @@
       ansible.builtin.import_tasks: tasks/reachable.yml
 
     - name: Read the gateways and their next hops
-      northbound.ovn.health_info:
+      northbound.ovn.internal_health_info:
         round: gateways
         durations: &durations
           ovn_health_timeout: "{{ ovn_health_timeout | default(60) }}"
@@ -32,14 +32,14 @@
 
 # OVN also moves a gateway to a chassis whose uplink is dead.
 - name: Test the uplinks
-  hosts: "{{ __ovn_chassis | northbound.ovn.plan('takeover_hosts', hostvars, groups) if __ovn_first_reachable else [] }}"
+  hosts: "{{ __ovn_chassis | northbound.ovn.internal_plan('takeover_hosts', hostvars, groups) if __ovn_first_reachable else [] }}"
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [vars/chassis.yml]
   tasks:
     - name: Test the uplinks of the present and the next gateways
-      northbound.ovn.health_info:
+      northbound.ovn.internal_health_info:
         round: takeover
         durations: *durations
       register: __ovn_health_takeover
@@ -57,7 +57,7 @@
   tasks:
     - name: Compare the uplinks
       ansible.builtin.set_fact:
-        __ovn_takeover: "{{ __ovn_chassis | northbound.ovn.plan('takeover_answer', hostvars, groups, ovn_host) }}"
+        __ovn_takeover: "{{ __ovn_chassis | northbound.ovn.internal_plan('takeover_answer', hostvars, groups, ovn_host) }}"
 
     - name: Refuse to cut routers off
       ansible.builtin.include_tasks: tasks/answer.yml
@@ -102,6 +102,6 @@
   vars_files: [vars/chassis.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('drain_answer', ovn_host, __ovn_drained, __ovn_left.results) + __ovn_takeover.lines }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('drain_answer', ovn_host, __ovn_drained, __ovn_left.results) + __ovn_takeover.lines }}"
       run_once: true

@@ -19,7 +19,7 @@
     - name: Detect drift
       block:
         - name: Compare the documents with the Northbound
-          northbound.ovn.repository:
+          northbound.ovn.internal_repository:
             step: drift
             content: "{{ __ovn_repository.content }}"
             given:

@@ -32,14 +32,14 @@
     northbound.ovn.path_info: "{{ {} if __ovn_explain_archive else __ovn_explain_connection }}"
   tasks:
     - name: Check the source, destination and protocol
-      northbound.ovn.plan:
+      northbound.ovn.internal_plan:
         name: explain_question
         given: {question: "{{ __ovn_question }}"}
         refuse: false
       register: __ovn_explain_checked
 
     - name: Read the ports of the containers
-      northbound.ovn.container_info:
+      northbound.ovn.internal_container_info:
         names: "{{ __ovn_containers[item] }}"
       delegate_to: "{{ item }}"
       loop: "{{ __ovn_containers | list }}"
@@ -80,7 +80,7 @@
   vars_files: *files
   module_defaults:
     northbound.ovn.controller_info: "{{ __ovn_names_identity | combine(__ovn_part.needs) }}"
-    northbound.ovn.packet_test: "{{ __ovn_part.test }}"
+    northbound.ovn.internal_packet_test: "{{ __ovn_part.test }}"
   tasks:
     - name: Check the chassis
       northbound.ovn.controller_info:
@@ -93,7 +93,7 @@
       tags: "{{ [] if __ovn_test.chassis else ['never'] }}"
 
     - name: Send the test packets
-      northbound.ovn.packet_test: # noqa: args[module] - module_defaults has the others
+      northbound.ovn.internal_packet_test: # noqa: args[module] - module_defaults has the others
         step: "{{ omit if __ovn_part.role == 'sends' else 'listen' }}"
       throttle: 1 # the sender is the last host, so all others listen by then
       timeout: "{{ __ovn_part.timeout + __ovn_part.test.watch | default(0) }}"
@@ -104,7 +104,7 @@
       tags: &with_packets "{{ [] if __ovn_test.has_packets else ['never'] }}"
 
     - name: Read where the test packets were seen
-      northbound.ovn.packet_test: # noqa: args[module] - module_defaults has the others
+      northbound.ovn.internal_packet_test: # noqa: args[module] - module_defaults has the others
         step: report
       timeout: "{{ __ovn_part.timeout }}"
       register: __ovn_explain_observed
@@ -124,6 +124,6 @@
           tags: "{{ [] if __ovn_test.can_fail else ['never'] }}"
       always:
         - name: Show the answer
-          northbound.ovn.answer:
+          northbound.ovn.internal_answer:
             lines: "{{ __ovn_explained.lines }}"
             artifacts: "{{ __ovn_explained.artifacts }}"

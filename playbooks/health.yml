@@ -28,7 +28,8 @@
     __ovn_without_site: *from_archive
     __ovn_any_host: "{{ 'all' if ansible_limit is defined else 'localhost' }}" # --limit would skip a play on localhost
     __ovn_answer: >-
-      {{ ovn_archive | northbound.ovn.plan('archived_health_answer') if __ovn_without_site else __ovn_health | northbound.ovn.plan('health_answer') }}
+      {{ ovn_archive | northbound.ovn.internal_plan('archived_health_answer') if __ovn_without_site
+         else __ovn_health | northbound.ovn.internal_plan('health_answer') }}
   tasks:
     - name: Write the report
       ansible.builtin.copy:

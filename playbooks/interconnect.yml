@@ -100,6 +100,6 @@
   vars_files: [vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('interconnect_answer', groups['ovn_central'], ovn_interconnect_state | default('present')) }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('interconnect_answer', groups['ovn_central'], ovn_interconnect_state | default('present')) }}"
       run_once: true

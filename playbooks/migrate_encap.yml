@@ -68,7 +68,7 @@
           northbound.ovn.sync:
 
         - name: Check that the new tunnels can carry the traffic
-          northbound.ovn.encap_info:
+          northbound.ovn.internal_encap_info:
             types: "{{ __ovn_encaps[0].types }}"
             chassis: "{{ __ovn_encaps | map(attribute='chassis') }}"
           register: __ovn_migrate_encap
@@ -121,8 +121,8 @@
   vars_files: [vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('encap_answer', __ovn_encaps) }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('encap_answer', __ovn_encaps) }}"
       run_once: true
       vars:
         __ovn_encaps: *encaps

@@ -57,7 +57,7 @@
           ansible.builtin.import_tasks: tasks/stopped.yml
 
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: "{{ (__ovn_overview | northbound.ovn.overview('text')).splitlines() + __ovn_written + __ovn_choice.lines }}"
       vars:
         __ovn_written: "{{ [] if ansible_check_mode else __ovn_pages | map(attribute='value') | map('regex_replace', '^', 'Page: ') | list }}"

@@ -20,7 +20,7 @@
   ignore_unreachable: true
   tasks:
     - name: Read the connections until ovn_record_connections_seconds have passed
-      northbound.ovn.conntrack_info:
+      northbound.ovn.internal_conntrack_info:
         seconds: "{{ ovn_record_connections_seconds | default(60) }}"
       register: __ovn_tracked
       no_log: true
@@ -63,7 +63,8 @@
         - name: Combine the connections with those of earlier runs
           ansible.builtin.set_fact:
             __ovn_record: >-
-              {{ dict(groups['ovn_chassis'] | zip(__ovn_results)) | northbound.ovn.plan('connections_record', network=__ovn_network, earlier=__ovn_earlier) }}
+              {{ dict(groups['ovn_chassis'] | zip(__ovn_results))
+                 | northbound.ovn.internal_plan('connections_record', network=__ovn_network, earlier=__ovn_earlier) }}
           no_log: true
           vars:
             __ovn_results: "{{ groups['ovn_chassis'] | map('extract', hostvars) | map(attribute='__ovn_tracked', default={}) }}"
@@ -86,5 +87,5 @@
           ansible.builtin.import_tasks: tasks/stopped.yml
 
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: "{{ __ovn_record.notes + ['Record: ' ~ __ovn_record_file, 'Page: ' ~ __ovn_record_page] + __ovn_choice.lines }}"

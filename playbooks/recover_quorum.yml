@@ -23,14 +23,14 @@
       ansible.builtin.import_tasks: tasks/addresses.yml
 
     - name: Read the members and their logs
-      northbound.ovn.ovsdb_member_info:
+      northbound.ovn.internal_ovsdb_member_info:
         logs: true
       register: __ovn_found
 
     - name: Refuse an unsafe recovery
       block:
         - name: Plan the new clusters
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: recovery_plan
             reported: {found: __ovn_found.members}
             given: {hosts: "{{ __ovn_staying }}", lost: "{{ __ovn_lost }}", mode: "{{ ovn_databases_mode | default('raft') }}"}
@@ -69,6 +69,6 @@
   vars_files: [vars/backups.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('recovery_answer', __ovn_plan | default({}), __ovn_staying, __ovn_lost) }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('recovery_answer', __ovn_plan | default({}), __ovn_staying, __ovn_lost) }}"
       run_once: true

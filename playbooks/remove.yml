@@ -64,7 +64,7 @@
       check_mode: false
 
     - name: Read what the roles have recorded
-      northbound.ovn.installation:
+      northbound.ovn.internal_installation:
         state: absent
       register: __ovn_recorded
       check_mode: true
@@ -72,7 +72,7 @@
       changed_when: false # it only reads
 
     - name: Plan the removal
-      northbound.ovn.plan:
+      northbound.ovn.internal_plan:
         name: removal_plan
         reported:
           found: __ovn_existing.stdout
@@ -85,8 +85,8 @@
       run_once: true
 
     - name: Show the items to remove
-      northbound.ovn.answer:
-        lines: "{{ __ovn_removal.hosts | northbound.ovn.plan('removal_items') }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_removal.hosts | northbound.ovn.internal_plan('removal_items') }}"
       run_once: true
 
     - name: Refuse an unconfirmed removal
@@ -112,7 +112,7 @@
     - name: Back up the databases
       block:
         - name: Find the servers of the databases
-          northbound.ovn.ovsdb_member_info:
+          northbound.ovn.internal_ovsdb_member_info:
             databases: [OVN_Northbound, OVN_Southbound, OVN_IC_Northbound, OVN_IC_Southbound]
           register: __ovn_found
 
@@ -203,12 +203,12 @@
         removes: /usr/local/lib/ovn-uplinks/uplinks.json
 
     - name: Close the ports in firewalld or ufw
-      northbound.ovn.firewall:
+      northbound.ovn.internal_firewall:
         rules: []
         prune: true
 
     - name: Remove the rules that block chassis at the database ports
-      northbound.ovn.port_guard:
+      northbound.ovn.internal_port_guard:
         ports: []
         prune: true
 
@@ -219,7 +219,7 @@
       when: __ovn_here.moved | length > 0
 
     - name: Remove the files that the roles have recorded
-      northbound.ovn.installation:
+      northbound.ovn.internal_installation:
         state: absent
 
     - name: Remove the other files
@@ -258,7 +258,7 @@
         public: true
 
     - name: Remove the packages
-      northbound.ovn.packages:
+      northbound.ovn.internal_packages:
         names: "{{ __ovn_here.packages }}"
         step: remove
       when: __ovn_here.packages | length > 0
@@ -271,9 +271,10 @@
       when: __ovn_here.packages | length > 0 and __ovn_names_own.switch_database_package in __ovn_here.packages
 
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: >-
-          {{ __ovn_run | northbound.ovn.plan('removal_answer', __ovn_removal, groups['ovn_remove_gone'] | default([]), __ovn_kept_backups, __ovn_aside) }}
+          {{ __ovn_run
+             | northbound.ovn.internal_plan('removal_answer', __ovn_removal, groups['ovn_remove_gone'] | default([]), __ovn_kept_backups, __ovn_aside) }}
       run_once: true
       vars:
         __ovn_kept_backups: "{{ '' if ovn_remove_data | default(false) | bool else __ovn_backups }}"

@@ -39,7 +39,7 @@
   gather_facts: false
   vars_files: [vars/databases.yml, vars/chassis.yml, vars/central_host.yml]
   vars:
-    __ovn_there: "{{ __ovn_hosts | select('in', groups['ovn_remove_there'] | default([])) | northbound.ovn.plan('chassis_names', hostvars) }}"
+    __ovn_there: "{{ __ovn_hosts | select('in', groups['ovn_remove_there'] | default([])) | northbound.ovn.internal_plan('chassis_names', hostvars) }}"
     __ovn_registered: "{{ __ovn_southbound_has.chassis | map(attribute='name') | select('in', __ovn_there) | list }}"
     __ovn_confirmed: "{{ ovn_remove_chassis_ports | default(false) | bool }}"
   module_defaults:
@@ -122,8 +122,8 @@
   vars_files: [vars/chassis.yml, vars/central_host.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: >-
-          {{ __ovn_run | northbound.ovn.plan('chassis_removal_answer', __ovn_hosts, groups, __ovn_southbound_has | default({}),
+          {{ __ovn_run | northbound.ovn.internal_plan('chassis_removal_answer', __ovn_hosts, groups, __ovn_southbound_has | default({}),
              ovn_tls | default(true) | bool) }}
       run_once: true

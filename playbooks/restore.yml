@@ -25,7 +25,7 @@
       ansible.builtin.import_tasks: tasks/addresses.yml
 
     - name: Read the members of the clusters
-      northbound.ovn.ovsdb_member_info:
+      northbound.ovn.internal_ovsdb_member_info:
       register: __ovn_found
 
     - name: Refuse an unsafe or unconfirmed restore
@@ -64,7 +64,7 @@
           delegate_to: "{{ (__ovn_serving.OVN_Northbound + [inventory_hostname]) | first }}"
 
         - name: Plan which databases are restored
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: restore_plan
             reported: {found: __ovn_found.members}
             given:
@@ -136,6 +136,7 @@
   vars_files: [vars/backups.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('restore_answer', __ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost) }}"
+      northbound.ovn.internal_answer:
+        lines: >-
+          {{ __ovn_run | northbound.ovn.internal_plan('restore_answer', __ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost) }}
       run_once: true

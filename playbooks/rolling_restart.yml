@@ -54,6 +54,6 @@
             __ovn_state: The database servers were restarted, but not every ovn-northd.
 
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('restart_answer', __ovn_restarts.order) }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('restart_answer', __ovn_restarts.order) }}"
       run_once: true

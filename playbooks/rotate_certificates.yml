@@ -246,9 +246,9 @@
   vars_files: [vars/hosts.yml, vars/certificates.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: >-
-          {{ __ovn_run | northbound.ovn.plan('rotation_answer',
+          {{ __ovn_run | northbound.ovn.internal_plan('rotation_answer',
                __ovn_pki_plan, __ovn_activated, steps=ovn_rotate_certificates_steps | default(3) | int,
                lost=ovn_rotate_certificates_lost | default('') | split(','), after_leak=__ovn_pki_remaining | select | list if __ovn_pki_closes else []) }}
       run_once: true

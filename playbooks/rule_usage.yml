@@ -20,10 +20,10 @@
   ignore_unreachable: true
   vars_files: [vars/databases.yml]
   module_defaults:
-    northbound.ovn.rule_usage_info: "{{ __ovn_names_identity }}"
+    northbound.ovn.internal_rule_usage_info: "{{ __ovn_names_identity }}"
   tasks:
     - name: Count the packets of each rule
-      northbound.ovn.rule_usage_info:
+      northbound.ovn.internal_rule_usage_info:
       register: __ovn_usage
       failed_when: false # the summary lists the host
       timeout: 90
@@ -63,7 +63,7 @@
         - name: Combine the counts with those of earlier runs
           ansible.builtin.set_fact:
             __ovn_used: >-
-              {{ dict(groups['ovn_chassis'] | zip(__ovn_results)) | northbound.ovn.plan('rules_used', network=__ovn_network,
+              {{ dict(groups['ovn_chassis'] | zip(__ovn_results)) | northbound.ovn.internal_plan('rules_used', network=__ovn_network,
                                                       now=now(utc=true).timestamp(), earlier=__ovn_earlier) }}
           vars:
             __ovn_results: "{{ groups['ovn_chassis'] | map('extract', hostvars) | map(attribute='__ovn_usage', default={}) }}"
@@ -85,5 +85,5 @@
           ansible.builtin.import_tasks: tasks/stopped.yml
 
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: "{{ __ovn_used.lines + ['File: ' ~ __ovn_usage_file] + __ovn_choice.lines }}"

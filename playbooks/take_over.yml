@@ -15,7 +15,7 @@
   vars_files: [vars/take_over.yml]
   tasks:
     - name: Find the OVN daemons
-      northbound.ovn.process_info:
+      northbound.ovn.internal_process_info:
       register: __ovn_found
 
     - name: Read the daemon locations that an earlier run recorded
@@ -28,7 +28,7 @@
     - name: Plan the takeover
       block:
         - name: Plan the adoption of the daemons
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: take_over_plan
             reported: {found: __ovn_found, recorded: __ovn_recorded.stdout}
             given: {back: "{{ __ovn_back }}"}
@@ -213,6 +213,6 @@
   vars_files: [vars/take_over.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('take_over_answer', __ovn_take_over, __ovn_take_over_files, __ovn_confirmed, __ovn_back) }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('take_over_answer', __ovn_take_over, __ovn_take_over_files, __ovn_confirmed, __ovn_back) }}"
       run_once: true

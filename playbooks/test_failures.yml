@@ -100,7 +100,7 @@
     - name: End with the answer
       ansible.builtin.import_tasks: tasks/answer.yml
       vars:
-        __ovn_outcome: "{{ __ovn_tested | northbound.ovn.plan('failure_test_answer') }}"
+        __ovn_outcome: "{{ __ovn_tested | northbound.ovn.internal_plan('failure_test_answer') }}"
         __ovn_answer:
           lines: "{{ __ovn_outcome.lines + __ovn_choice.lines }}"
           failure: "{{ __ovn_outcome.failure }}"

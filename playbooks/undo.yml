@@ -25,7 +25,7 @@
     - name: Prepare the run
       block:
         - name: Check the variables
-          northbound.ovn.repository:
+          northbound.ovn.internal_repository:
             step: read
             given:
               playbook: undo
@@ -55,12 +55,12 @@
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]
   vars: *settings
   module_defaults:
-    northbound.ovn.repository_step: "{{ __ovn_topology }}"
+    northbound.ovn.internal_repository_step: "{{ __ovn_topology }}"
   tasks:
     - name: Find the change and its backups
       block:
         - name: Search for the backups of the change
-          northbound.ovn.repository_step:
+          northbound.ovn.internal_repository_step:
             step: find_backups
             owners: "{{ __ovn_repository.content.run.owners }}"
             timeout: "{{ __ovn_timeout }}"
@@ -68,7 +68,7 @@
           failed_when: false # the next task reports it
 
         - name: Select the host that has the backups
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: undo_host
             reported: {searches: __ovn_search}
           register: __ovn_undo
@@ -88,7 +88,7 @@
     - name: Restore the backups
       block:
         - name: Roll back the change
-          northbound.ovn.repository:
+          northbound.ovn.internal_repository:
             step: undo
             content: "{{ __ovn_repository.content }}"
             given:

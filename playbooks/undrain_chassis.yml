@@ -43,6 +43,6 @@
           ansible.builtin.import_tasks: tasks/stopped.yml
 
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('undrain_answer', __ovn_chassis, __ovn_undrained) }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('undrain_answer', __ovn_chassis, __ovn_undrained) }}"
       run_once: true

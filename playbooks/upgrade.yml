@@ -40,8 +40,8 @@
   vars_files: [vars/hosts.yml, vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('upgrade_answer', __ovn_upgrade | default({}), __ovn_left | default({}), __ovn_excluded) }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('upgrade_answer', __ovn_upgrade | default({}), __ovn_left | default({}), __ovn_excluded) }}"
       run_once: true
       vars:
         __ovn_excluded: "{{ groups['ovn_chassis'] | default([]) | reject('in', ansible_play_hosts_all) | list }}"

@@ -58,7 +58,7 @@
       vars: *controller
 
     - name: Read the members of the host whose disk was full
-      northbound.ovn.ovsdb_member_info:
+      northbound.ovn.internal_ovsdb_member_info:
       delegate_to: "{{ lab_replaced }}"
       register: lab_looked
       vars: &replaced {lab_replaced: "{{ groups['lab_filled'] | first }}"}

@@ -24,7 +24,7 @@
     - name: Prepare the run
       block:
         - name: Check the variables, and read the document of each owner
-          northbound.ovn.repository:
+          northbound.ovn.internal_repository:
             step: read
             given:
               playbook: "{{ __ovn_playbook }}"

@@ -30,7 +30,7 @@
       when: not __ovn_without_site | default(false) | bool
       block:
         - name: Check the groups, the variables and the selected hosts
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: inventory
             given:
               groups: "{{ groups }}"

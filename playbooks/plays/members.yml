@@ -34,15 +34,15 @@
       ignore_unreachable: true
 
     - name: Read the members of the clusters
-      northbound.ovn.ovsdb_member_info:
-        addresses: "{{ [inventory_hostname] | northbound.ovn.host_addresses(hostvars) }}"
+      northbound.ovn.internal_ovsdb_member_info:
+        addresses: "{{ [inventory_hostname] | northbound.ovn.internal_host_addresses(hostvars) }}"
       register: __ovn_found
       when: __ovn_reached is not unreachable
 
     - name: Refuse unsafe changes
       block:
         - name: Plan the steps
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: member_steps
             reported: {found: __ovn_found.members, foreign_addresses: __ovn_found.foreign_addresses}
             given: {members: "{{ __ovn_names_raft }}", operation: "{{ __ovn_operation }}", hosts: "{{ __ovn_hosts }}"}
@@ -108,14 +108,14 @@
             - inventory_hostname not in __ovn_steps.aside[item.0.key]
 
         - name: Move the files of removed members aside
-          northbound.ovn.ovsdb_file:
+          northbound.ovn.internal_ovsdb_file:
             database: "{{ item.key }}"
           loop: *aside
           loop_control: *label
           when: inventory_hostname in item.value
 
         - name: Remove running members, one at a time
-          northbound.ovn.ovsdb_member:
+          northbound.ovn.internal_ovsdb_member:
             database: "{{ item.key }}"
             state: absent
           loop: "{{ __ovn_steps.leave | dict2items }}"
@@ -144,6 +144,6 @@
   vars_files: [../vars/hosts.yml, ../vars/operation.yml]
   tasks:
     - name: Show the answer
-      northbound.ovn.answer:
-        lines: "{{ __ovn_run | northbound.ovn.plan('members_answer', __ovn_steps | default({}), ovn_tls | default(true) | bool) }}"
+      northbound.ovn.internal_answer:
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('members_answer', __ovn_steps | default({}), ovn_tls | default(true) | bool) }}"
       run_once: true

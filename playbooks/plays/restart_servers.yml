@@ -11,7 +11,7 @@
       {{ query('ansible.builtin.inventory_hostnames', ovn_host | default(__ovn_servers.group, true)) | select('in', groups[__ovn_servers.group]) | list }}
   tasks:
     - name: Read the members of the clusters
-      northbound.ovn.ovsdb_member_info:
+      northbound.ovn.internal_ovsdb_member_info:
         databases: "{{ __ovn_servers.databases }}"
         files: true
       register: __ovn_found
@@ -21,7 +21,7 @@
     - name: Refuse unsafe restarts
       block:
         - name: Plan the order of the restarts, if the clusters can lose one member
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: restart_steps
             reported: {found: __ovn_found.members}
             given: {hosts: "{{ __ovn_hosts }}"}

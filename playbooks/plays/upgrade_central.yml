@@ -39,7 +39,7 @@
 
         # The host can have the programs of a chassis for tests. A new release can bring new units, such as ovsdb-server.socket.
         - name: Keep new units of a chassis disabled
-          northbound.ovn.packages:
+          northbound.ovn.internal_packages:
             step: add_preset
           when: &idle inventory_hostname not in groups['ovn_chassis'] | default([]) and 'ovn-host' in __ovn_releases.packages | map(attribute='name')
 
@@ -47,7 +47,7 @@
           ansible.builtin.import_tasks: ../tasks/upgrade_packages.yml
 
         - name: Remove the preset that keeps units disabled
-          northbound.ovn.packages:
+          northbound.ovn.internal_packages:
             step: remove_preset
           when: *idle
 
@@ -62,7 +62,7 @@
           ansible.builtin.import_tasks: ../tasks/upgrade_state.yml
 
         - name: Plan the order of the restarts
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: upgrade_plan
             given: "{{ __ovn_state }}"
             refusal: The packages are installed, but no server was restarted. Correct this, and run the upgrade again.

@@ -12,11 +12,11 @@
     - name: Upgrade the Southbound relays and the interconnection databases
       block:
         - name: Update the package lists
-          northbound.ovn.packages:
+          northbound.ovn.internal_packages:
             step: refresh
 
         - name: Read the installed, running and offered releases
-          northbound.ovn.release_info:
+          northbound.ovn.internal_release_info:
             release: "{{ ovn_upgrade_release | default(omit, true) }}"
           register: __ovn_releases
 

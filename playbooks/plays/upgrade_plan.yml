@@ -56,7 +56,7 @@
           when: __ovn_names_own.releases | length > 0
 
         - name: Update the package lists
-          northbound.ovn.packages:
+          northbound.ovn.internal_packages:
             step: refresh
           check_mode: false # outdated lists would not offer the new release
 
@@ -64,7 +64,7 @@
           ansible.builtin.import_tasks: ../tasks/upgrade_state.yml
 
         - name: Read the files of the database servers
-          northbound.ovn.ovsdb_member_info:
+          northbound.ovn.internal_ovsdb_member_info:
             files: true
           register: __ovn_files
           when: inventory_hostname in __ovn_central
@@ -76,13 +76,13 @@
     - name: Refuse an unsafe upgrade
       block:
         - name: Check that the database servers can restart
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: restart_check
             reported: {found: __ovn_files.members}
           run_once: true
 
         - name: Plan the procedure
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: upgrade_plan
             given: "{{ __ovn_state }}"
           register: __ovn_upgrade

@@ -17,7 +17,7 @@
     - name: Compare the releases
       block:
         - name: Plan the remaining upgrades
-          northbound.ovn.plan:
+          northbound.ovn.internal_plan:
             name: upgrade_plan
             given: "{{ __ovn_state }}"
             refusal: The upgrade is not complete. Run it again.

@@ -13,6 +13,6 @@
       when: __ovn_answer.failure | default('', true) | length > 0
   always:
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: "{{ __ovn_answer.lines }}"
         artifacts: "{{ __ovn_answer.artifacts | default({}) }}"

@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: ping.yml
 
 - name: Select the first reachable central host
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: central_host
     reported: {pings: __ovn_ping}
   register: __ovn_choice

@@ -26,7 +26,7 @@
     tasks_from: access
 
 - name: Compare the central hosts with their settings
-  northbound.ovn.central_info:
+  northbound.ovn.internal_central_info:
     roles: "{{ omit if __ovn_only_installation else ['ovn_firewall', 'ovn_pki', 'ovn_databases', 'ovn_northd'] }}"
     lists: ["{{ __ovn_firewall_list }}", "{{ __ovn_databases_list }}", "{{ __ovn_northd_list }}", "{{ __ovn_names_hold_list }}"]
     manage_packages: "{{ __ovn_names_manage_packages }}"
@@ -43,4 +43,4 @@
   register: __ovn_central_found
   vars:
     __ovn_only_installation: "{{ __ovn_databases_may_be_stopped | default(false) }}"
-    __ovn_endpoints: "{{ ovn_databases_listen_addresses[:1] | northbound.ovn.remotes(__ovn_central_ports) }}"
+    __ovn_endpoints: "{{ ovn_databases_listen_addresses[:1] | northbound.ovn.internal_remotes(__ovn_central_ports) }}"

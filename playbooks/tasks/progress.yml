@@ -1,7 +1,7 @@
 ---
 # Shows how far a play that runs in batches is.
 - name: Show the progress
-  northbound.ovn.answer:
+  northbound.ovn.internal_answer:
     lines:
       - >-
         Chassis {{ [__ovn_batch_first, __ovn_batch_first + ansible_play_batch | length - 1] | unique | join(' to ') }}

@@ -35,7 +35,7 @@
 
     - name: Convert backups of an earlier release
       ansible.builtin.include_tasks: convert_restored.yml
-      loop: "{{ __ovn_schemas.results | default([]) | northbound.ovn.plan('older_schemas') }}"
+      loop: "{{ __ovn_schemas.results | default([]) | northbound.ovn.internal_plan('older_schemas') }}"
       loop_control: {loop_var: __ovn_restored, label: "{{ __ovn_restored.item }}"}
 
     # ovn-northd rejects a database that is older than its copy until the copy is reset. The reset has no effect if it is connected.

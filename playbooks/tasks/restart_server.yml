@@ -8,7 +8,7 @@
   delegate_to: "{{ item.host | default(inventory_hostname) }}"
 
 - name: Wait until the server sees all other members of its cluster, or replicates the active server
-  northbound.ovn.ovsdb_member_info:
+  northbound.ovn.internal_ovsdb_member_info:
     databases: ["{{ item.name }}"]
   register: __ovn_back
   delegate_to: "{{ item.host | default(inventory_hostname) }}"

@@ -15,11 +15,12 @@
       tags: [always]
   always:
     - name: Show the answer
-      northbound.ovn.answer:
+      northbound.ovn.internal_answer:
         lines: "{{ __ovn_reasons | list + __ovn_after_failure | default([]) }}"
       run_once: true
       tags: [always]
       vars:
         __ovn_failures: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='ansible_failed_result', default={}) | list }}"
         __ovn_reasons: >-
-          {{ dict(ansible_play_hosts_all | zip(__ovn_failures)) | northbound.ovn.plan('stopped_lines', __ovn_state | default(''), ansible_check_mode) }}
+          {{ dict(ansible_play_hosts_all | zip(__ovn_failures))
+             | northbound.ovn.internal_plan('stopped_lines', __ovn_state | default(''), ansible_check_mode) }}

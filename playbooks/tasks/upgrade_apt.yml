@@ -2,7 +2,7 @@
 # By default, the packages' scripts stop Open vSwitch until everything is installed, and restart all members of a cluster at the same time. policy-rc.d
 # prevents both: the daemons keep running their old programs.
 - name: Install the packages without restarting daemons
-  northbound.ovn.packages:
+  northbound.ovn.internal_packages:
     names: "{{ __ovn_names | zip(__ovn_offered | map(attribute='offered')) | map('join', '=') }}"
     step: upgrade
   environment:

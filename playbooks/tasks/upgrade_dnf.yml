@@ -9,7 +9,7 @@
   when: __ovn_releases.dependencies | length > 0
 
 - name: Replace the packages without stopping daemons
-  northbound.ovn.package_swap:
+  northbound.ovn.internal_package_swap:
     packages: "{{ dict(__ovn_offered | map(attribute='name') | zip(__ovn_successors)) }}"
   vars:
     __ovn_offered: "{{ __ovn_releases.packages | selectattr('source', 'eq', item) }}"

@@ -1,7 +1,7 @@
 ---
 # Reads from each host what vars/upgrade.yml plans the upgrade with.
 - name: Read the installed, running and offered releases
-  northbound.ovn.release_info:
+  northbound.ovn.internal_release_info:
     release: "{{ ovn_upgrade_release | default(omit, true) }}"
     rpm_releases: "{{ __ovn_names_own.releases }}"
   register: __ovn_releases

@@ -1,8 +1,8 @@
 ---
-# Paths of the backups, and values that playbooks derive from `__ovn_found`, the result of ovsdb_member_info on each central host.
+# Paths of the backups, and values that playbooks derive from `__ovn_found`, the result of internal_ovsdb_member_info on each central host.
 __ovn_backups: "{{ ovn_databases_backup_directory | default('/var/backups/ovn') }}"
 __ovn_members: "{{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__ovn_found', 'members']))) }}"
-__ovn_serving: "{{ __ovn_members | northbound.ovn.plan('serving_hosts') }}"
+__ovn_serving: "{{ __ovn_members | northbound.ovn.internal_plan('serving_hosts') }}"
 
 # For backup.yml: the hosts of databases, and the targets of the copies. A relative directory is relative to the current directory, not to the playbook.
 __ovn_servers: "ovn_central{{ ':ovn_interconnect' if 'ovn_interconnect' in groups }}"
@@ -21,4 +21,4 @@ __ovn_remaining: "ovn_central{{ __ovn_lost | map('regex_replace', '^', ':!') | j
 __ovn_southbound_clients: "{{ groups['ovn_sb_relay'] | default([]) + groups['ovn_chassis'] | default([]) }}"
 
 # For tasks/recreate_databases.yml: which roles the central hosts need.
-__ovn_needs: "{{ ansible_play_hosts | map('extract', hostvars, '__ovn_central_found') | list | northbound.ovn.plan('recreation_needs', __ovn_lost) }}"
+__ovn_needs: "{{ ansible_play_hosts | map('extract', hostvars, '__ovn_central_found') | list | northbound.ovn.internal_plan('recreation_needs', __ovn_lost) }}"

@@ -32,9 +32,9 @@ __ovn_pki_remaining:
 
 # The endpoints of this host's servers, and of the servers that it connects to.
 __ovn_pki_endpoints: >-
-  {{ inventory_hostname | northbound.ovn.plan('pki_endpoints',
+  {{ inventory_hostname | northbound.ovn.internal_plan('pki_endpoints',
        hostvars, __ovn_names_databases.ovn_central, mode=ovn_databases_mode | default('raft'),
        listen=ovn_databases_listen_addresses | default(none), raft=ovn_databases_address | default(none)) }}
 __ovn_pki_peers: >-
-  {{ ovn_sb_remotes | default(__ovn_names_addresses | northbound.ovn.remotes(6642))
-     + (ovn_nb_remotes | default(__ovn_names_addresses | northbound.ovn.remotes(6641)) if inventory_hostname in groups['ovn_central'] else []) }}
+  {{ ovn_sb_remotes | default(__ovn_names_addresses | northbound.ovn.internal_remotes(6642))
+     + (ovn_nb_remotes | default(__ovn_names_addresses | northbound.ovn.internal_remotes(6641)) if inventory_hostname in groups['ovn_central'] else []) }}

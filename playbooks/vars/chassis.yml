@@ -1,7 +1,7 @@
 ---
 # The hosts that ovn_host selects, or the chassis of that name if it is no longer in the inventory.
 __ovn_hosts: "{{ query('ansible.builtin.inventory_hostnames', ovn_host) | default([ovn_host], true) }}"
-__ovn_chassis: "{{ __ovn_hosts | northbound.ovn.plan('chassis_names', hostvars) }}"
+__ovn_chassis: "{{ __ovn_hosts | northbound.ovn.internal_plan('chassis_names', hostvars) }}"
 
 # The host that moves gateways, after tasks/reachable.yml.
 __ovn_first_reachable: >-

@@ -17,7 +17,7 @@ __ovn_shared_settings:
 
 __ovn_production: "{{ ovn_production | default(false) }}" # the default of all guards
 
-# The options of all calls of the repository_step module.
+# The options of all calls of the internal_repository_step module.
 __ovn_topology: >-
   {{ __ovn_both | combine({'site': ovn_documents_site | default(none, true), 'managed_elsewhere': ovn_managed_elsewhere | default([], true),
                            'backup_dir': ovn_documents_backup_dir | default(none, true)}

@@ -2,7 +2,7 @@
 # The question. Its variables also have short names, but an inventory can use three of these for something else.
 __ovn_short: >-
   {{ {'port': port | default(''), 'protocol': protocol | default(''), 'gateway': gateway | default('')}
-     | northbound.ovn.plan('not_from_inventory', hostvars[inventory_hostname]) }}
+     | northbound.ovn.internal_plan('not_from_inventory', hostvars[inventory_hostname]) }}
 __ovn_ends:
   - "{{ ovn_explain_from | default('') or from | default('', true) }}"
   - "{{ ovn_explain_to | default('') or to | default('', true) }}"
@@ -21,7 +21,7 @@ __ovn_question:
   check_mode: "{{ ansible_check_mode }}"
   archive: "{{ __ovn_explain_archive }}"
   is_scratch_site: "{{ ovn_scratch_environment is defined }}"
-__ovn_containers: "{{ __ovn_ends | northbound.ovn.plan('named_containers', [] if __ovn_explain_archive else groups['all']) }}"
+__ovn_containers: "{{ __ovn_ends | northbound.ovn.internal_plan('named_containers', [] if __ovn_explain_archive else groups['all']) }}"
 
 # The results that the plans below receive.
 __ovn_registers:
@@ -35,12 +35,13 @@ __ovn_registers:
 # The hosts that can read the databases. --limit would skip a play on localhost, and the run would succeed without an answer.
 __ovn_readers: "{{ __ovn_archive_readers if __ovn_explain_archive else groups['ovn_central'] | default([]) }}"
 __ovn_archive_readers: "{{ undef(hint='ovn_archive: no host is contacted; leave out --limit.') if ansible_limit is defined else ['localhost'] }}"
-__ovn_progress: "{{ __ovn_readers | northbound.ovn.plan('explain_progress', hostvars, __ovn_registers, inventory_hostname) }}"
+__ovn_progress: "{{ __ovn_readers | northbound.ovn.internal_plan('explain_progress', hostvars, __ovn_registers, inventory_hostname) }}"
 
 __ovn_all_chassis: "{{ [] if __ovn_explain_archive else groups['ovn_chassis'] | default([]) }}"
-__ovn_test: "{{ __ovn_readers | northbound.ovn.plan('hosts_on_path', hostvars | default({}), __ovn_registers, __ovn_all_chassis, ansible_limit is defined) }}"
-__ovn_part: "{{ __ovn_readers | northbound.ovn.plan('packet_on_path', hostvars, __ovn_registers, inventory_hostname) }}"
-__ovn_explained: "{{ __ovn_readers | northbound.ovn.plan('explanation', hostvars, __ovn_registers, __ovn_all_chassis) }}"
+__ovn_test: >-
+  {{ __ovn_readers | northbound.ovn.internal_plan('hosts_on_path', hostvars | default({}), __ovn_registers, __ovn_all_chassis, ansible_limit is defined) }}
+__ovn_part: "{{ __ovn_readers | northbound.ovn.internal_plan('packet_on_path', hostvars, __ovn_registers, inventory_hostname) }}"
+__ovn_explained: "{{ __ovn_readers | northbound.ovn.internal_plan('explanation', hostvars, __ovn_registers, __ovn_all_chassis) }}"
 
 __ovn_explain_connection: >-
   {{ {'remotes': [ovn_scratch_environment.OVN_SB_DB], 'nb_remotes': [ovn_scratch_environment.OVN_NB_DB]} if ovn_scratch_environment is defined

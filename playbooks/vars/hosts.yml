@@ -18,7 +18,7 @@ __ovn_always: "{{ __ovn_others.split(':')[1:] }}"
 __ovn_kubernetes_hosts: "{{ groups['ovn_central'] + groups['ovn_kubernetes'] if groups['ovn_kubernetes'] | default([]) else [] }}"
 
 # The gateway chassis that announce addresses by BGP.
-__ovn_speakers: "{{ groups['ovn_chassis'] | default([]) | northbound.ovn.plan('bgp_hosts', hostvars | default({})) }}"
+__ovn_speakers: "{{ groups['ovn_chassis'] | default([]) | northbound.ovn.internal_plan('bgp_hosts', hostvars | default({})) }}"
 
 # Whether ovn_ipsec is set, also to false.
 __ovn_sets_ipsec: >-

@@ -158,7 +158,7 @@ __ovn_removal_settings:
   unreachable: "{{ groups['ovn_remove_gone'] | default([]) }}"
   expected: >-
     {{ (groups['ovn_remove_there'] + groups['ovn_remove_gone'] | default([])) | length ~ '@'
-       ~ [groups['ovn_central'] | first] | northbound.ovn.host_addresses(hostvars) | first }}
+       ~ [groups['ovn_central'] | first] | northbound.ovn.internal_host_addresses(hostvars) | first }}
   confirmed: "{{ ovn_remove_confirm | default('') }}"
   lost: "{{ ovn_remove_lost | default('') }}"
   ports: "{{ ovn_remove_ports | default(false) | bool }}"
@@ -166,7 +166,7 @@ __ovn_removal_settings:
 
 # The script that prints what the host has.
 __ovn_reading: >-
-  {{ __ovn_units | northbound.ovn.plan('removal_script',
+  {{ __ovn_units | northbound.ovn.internal_plan('removal_script',
        files=__ovn_files, data=__ovn_data + (__ovn_backup_files if __ovn_removal_settings.data else []),
        packages=__ovn_packages, manager=__ovn_package_manager) }}
 __ovn_packages: "{{ __ovn_names_own.removed_packages if __ovn_package_manager else [] }}"

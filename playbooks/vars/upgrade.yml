@@ -1,6 +1,6 @@
 ---
-# Values that upgrade.yml derives from the results of tasks/upgrade_state.yml: __ovn_releases (release_info), __ovn_clusters (ovsdb_cluster_info of each
-# database, on central hosts) and __ovn_keys (the settings of ovn-controller, on chassis).
+# Values that upgrade.yml derives from the results of tasks/upgrade_state.yml: __ovn_releases (internal_release_info),
+# __ovn_clusters (ovsdb_cluster_info of each database, on central hosts) and __ovn_keys (the settings of ovn-controller, on chassis).
 # The databases of an active server and its backup are converted when the server restarts, not while it runs.
 __ovn_converted_at_restart: >-
   {{ __ovn_clusters.results | selectattr('cluster.schema.needs_conversion') | map(attribute='item')

@@ -12,7 +12,7 @@ class ModuleDocFragment:
     DOCUMENTATION = r"""
 options:
   lists:
-    description: The roles' lists, each in the format of O(northbound.ovn.installation#module:list).
+    description: The roles' lists, each in the format of O(northbound.ovn.internal_installation#module:list).
     type: list
     elements: dict
     default: []

@@ -34,7 +34,7 @@ options:
     type: str
     required: true
   containers:
-    description: Results of M(northbound.ovn.container_info) by host. O(port) can then be V(HOST:CONTAINER).
+    description: Results of M(northbound.ovn.internal_container_info) by host. O(port) can then be V(HOST:CONTAINER).
     type: dict
     default: {}
   nb_remotes:

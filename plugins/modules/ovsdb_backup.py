@@ -17,7 +17,7 @@ description:
     Northbound is not compared. See O(force).
   - Do not copy the database file instead. The file of a Raft member can only be used by that member.
   - A backup contains the UUIDs of all rows. To preserve the UUIDs when you restore, create a new database from the
-    backup with O(northbound.ovn.ovsdb_member#module:backup).
+    backup with O(northbound.ovn.internal_ovsdb_member#module:backup).
   - Only the user who runs the module can read the backup. The file gets its final name only when it is complete.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -53,7 +53,7 @@ attributes:
     details: With O(force=true), every run makes a backup.
 seealso:
   - module: northbound.ovn.ovsdb_backup_info
-  - module: northbound.ovn.ovsdb_member
+  - module: northbound.ovn.internal_ovsdb_member
 """
 
 EXAMPLES = r"""

@@ -16,7 +16,8 @@ description:
   - With O(remotes), the other members are queried as well, and RV(problems) reports differences between them.
   - The leader receives messages from every running member. A follower receives messages only from the leader, so it
     knows only whether the other members are connected. Prefer the leader's result.
-  - M(northbound.ovn.ovsdb_member_info) also reads the database files of a host, and works while no server is running.
+  - M(northbound.ovn.internal_ovsdb_member_info) also reads the database files of a host, and works while no
+    server is running.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -59,7 +60,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._database
 seealso:
-  - module: northbound.ovn.ovsdb_member_info
+  - module: northbound.ovn.internal_ovsdb_member_info
   - module: northbound.ovn.ovsdb_cluster_member
   - module: northbound.ovn.ovsdb_election_timer
   - module: northbound.ovn.ovsdb_schema

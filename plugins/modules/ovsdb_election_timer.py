@@ -35,7 +35,7 @@ attributes:
   check_mode:
     details: Only the leader predicts a change.
 seealso:
-  - module: northbound.ovn.ovsdb_member
+  - module: northbound.ovn.internal_ovsdb_member
     description: Sets the election timer when it creates a cluster, and maintains the value afterward. The
       P(northbound.ovn.ovn_databases#role) role uses that module.
   - module: northbound.ovn.ovsdb_cluster_info

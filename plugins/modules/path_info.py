@@ -51,7 +51,7 @@ options:
     required: true
   containers:
     description:
-      - Results of M(northbound.ovn.container_info) by host. O(from) and O(to) can then be V(HOST:CONTAINER).
+      - Results of M(northbound.ovn.internal_container_info) by host. O(from) and O(to) can then be V(HOST:CONTAINER).
     type: dict
     default: {}
   protocol:

@@ -66,7 +66,7 @@ class RepositoryRuns:
 
     def undo(self, *owners: str, fails: str = "", only_own: bool = True) -> RunAnswer:
         """Run undo."""
-        search = run_module("repository_step", {**self.options, "step": "find_backups", "owners": owners})
+        search = run_module("internal_repository_step", {**self.options, "step": "find_backups", "owners": owners})
         changes = undo_host({"central": search})["changes"]
         settings = UndoSettings(
             check=False, diff=False, digest="", wait="none", comment="", changes=changes, only_own=only_own
@@ -92,7 +92,7 @@ class RepositoryRuns:
         if options["step"] == "write" and self.before_write:
             self.before_write()
             self.before_write = None
-        result = run_module("repository_step", options, diff=diff, fails=None, warnings=True)
+        result = run_module("internal_repository_step", options, diff=diff, fails=None, warnings=True)
         self.warnings += warning_texts(result)
         return result
 

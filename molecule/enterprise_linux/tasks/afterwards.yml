@@ -9,7 +9,7 @@
   loop_control:
     loop_var: run
 
-- name: Check that the example of package_swap works on upgraded hosts
+- name: Check that the example of internal_package_swap works on upgraded hosts
   ansible.builtin.include_tasks: ../../resources/verify/examples.yml
   vars:
-    lab_examples_of: [northbound.ovn.package_swap]
+    lab_examples_of: [northbound.ovn.internal_package_swap]

@@ -31,7 +31,7 @@
       refuses: "h1: dnf excludes ovn{{ lab_sid_release }}, ovn{{ lab_sid_release }}-central, ovn{{ lab_sid_release }}-host.*h2: dnf would remove old-agent"
 
 - name: Check that the module refuses to remove the package, to skip the scriptlets of a dependency, and to install an unknown package
-  northbound.ovn.package_swap:
+  northbound.ovn.internal_package_swap:
     packages: "{{ item.packages }}"
   register: lab_swap
   failed_when: item.says not in lab_swap.msg | default('')
@@ -49,7 +49,7 @@
   delegate_to: h2
 
 - name: Check that the module refuses an unsigned package
-  northbound.ovn.package_swap:
+  northbound.ovn.internal_package_swap:
     packages: {old-agent: new-dependency-1-1}
   register: lab_swap
   failed_when: "'is not signed' not in lab_swap.msg | default('')"

@@ -11,7 +11,7 @@
   loop: "{{ groups['ovn_interconnect'] }}"
 
 - name: Create an empty database
-  northbound.ovn.ovsdb_member:
+  northbound.ovn.internal_ovsdb_member:
     database: OVN_IC_Northbound
     create: true
     address: ssl:{{ ovn_address }}:6647
@@ -48,7 +48,7 @@
   vars: {run: "{{ lab_step | combine({'playbook': 'interconnect'}) }}"}
 
 - name: Check that the other site does not use the restored database yet
-  northbound.ovn.daemon_info:
+  northbound.ovn.internal_daemon_info:
   register: lab_daemons
   failed_when: lab_daemons.daemons['ovn-ic'].status != 'not connected'
   delegate_to: c2

@@ -20,7 +20,7 @@
   vars: {run: {playbook: upgrade, changes: true}}
 
 - name: Read the running releases
-  northbound.ovn.release_info:
+  northbound.ovn.internal_release_info:
   register: lab_releases
   delegate_to: "{{ item }}"
   loop: "{{ groups['ovn_interconnect'] }}"

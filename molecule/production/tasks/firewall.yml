@@ -18,7 +18,7 @@
   vars: {lab_open: true}
 
 - name: Remove the rules
-  northbound.ovn.firewall:
+  northbound.ovn.internal_firewall:
     rules: []
     prune: true
   register: lab_removed

@@ -1,6 +1,6 @@
 ---
 - name: Move the database files of c2 and c3 aside
-  northbound.ovn.ovsdb_file:
+  northbound.ovn.internal_ovsdb_file:
     database: "{{ item.1.database }}"
     unit: "{{ item.1.unit }}"
   loop: "{{ ['c2', 'c3'] | product(lab_databases) }}"
@@ -9,7 +9,7 @@
   delegate_to: "{{ item.0 }}"
 
 - name: Convert the databases of c1 to standalone ones
-  northbound.ovn.ovsdb_file:
+  northbound.ovn.internal_ovsdb_file:
     database: "{{ item.database }}"
     contents: /var/lib/ovn/ovn{{ item.socket }}_db.db
     unit: "{{ item.unit }}"

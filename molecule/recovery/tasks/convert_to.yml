@@ -13,7 +13,7 @@
     lab_options: *options
 
 - name: Read the members of the clusters
-  northbound.ovn.ovsdb_member_info:
+  northbound.ovn.internal_ovsdb_member_info:
   register: lab_members
   loop: "{{ groups['ovn_central'] }}"
   delegate_to: "{{ item }}"

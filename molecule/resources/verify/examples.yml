@@ -12,7 +12,8 @@
     ansible_python_interpreter: "{{ ansible_playbook_python }}"
     lab_documentation: "{{ lookup('ansible.builtin.pipe', 'ansible-doc --json --type module ' ~ lab_examples | join(' ')) }}"
     lab_examples: "{{ lab_examples_of | default(lab_examples_central) if inventory_hostname in groups['ovn_central'] else ['northbound.ovn.controller_info'] }}"
-    lab_examples_central: [northbound.ovn.daemon_info, northbound.ovn.ovsdb_member_info, northbound.ovn.release_info, northbound.ovn.tls_info]
+    lab_examples_central:
+      [northbound.ovn.internal_daemon_info, northbound.ovn.internal_ovsdb_member_info, northbound.ovn.internal_release_info, northbound.ovn.tls_info]
 
 - name: Run the examples
   ansible.builtin.include_tasks: "{{ lab_cache }}/{{ lab_prefix }}-{{ inventory_hostname }}-examples.yml"

@@ -16,7 +16,7 @@
   failed_when: lab_opened.problems | length > 0
   vars: &servers
     lab_servers: >-
-      {{ groups['ovn_central'] | map('extract', hostvars, 'ovn_address') | northbound.ovn.remotes([6641, 6642, 16642, 6643, 6644]) }}
+      {{ groups['ovn_central'] | map('extract', hostvars, 'ovn_address') | northbound.ovn.internal_remotes([6641, 6642, 16642, 6643, 6644]) }}
 
 - name: Hold a connection to a member of the Northbound
   ansible.builtin.command:

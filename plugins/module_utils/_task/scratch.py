@@ -34,7 +34,7 @@ _INSTALL = (
 
 
 def manage_scratch_site(module: AnsibleModule) -> dict[str, Any]:
-    """Run the scratch_site module."""
+    """Run the internal_scratch_site module."""
     params = module.params
     if not sys.platform.startswith("linux"):
         raise DaemonFailed("OVN's daemons need Linux", remedy="run the role in a Linux virtual machine")

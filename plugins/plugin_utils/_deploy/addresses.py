@@ -76,7 +76,7 @@ def _virtual(host: str, hostvars: Mapping[str, Any]) -> str:
 
 def _address(host: str, hostvars: Mapping[str, Any]) -> str:
     if host not in hostvars:
-        raise InvalidValue(f"northbound.ovn.host_addresses: {host!r} is not a host in the inventory.")
+        raise InvalidValue(f"northbound.ovn.internal_host_addresses: {host!r} is not a host in the inventory.")
     address = hostvars[host].get("ovn_address") or default_address(hostvars[host])
     if address:
         return str(address)
@@ -89,7 +89,7 @@ def _address(host: str, hostvars: Mapping[str, Any]) -> str:
 def remotes(addresses: Iterable[str], port: int | list[int], tls: bool = True, passive: bool = False) -> list[str]:
     """The connection method for each port and address."""
     if isinstance(addresses, (str, bytes)):
-        raise InvalidValue(f"northbound.ovn.remotes: {addresses!r} must be a list of addresses, not a string.")
+        raise InvalidValue(f"northbound.ovn.internal_remotes: {addresses!r} must be a list of addresses, not a string.")
     ports = port if isinstance(port, list) else [port]
     methods = []
     for number in ports:
@@ -105,6 +105,6 @@ def _remote(address: Any, port: int, tls: bool, passive: bool) -> str:
         host = ipaddress.ip_address(str(address).strip("[]"))
     except ValueError as error:
         expected = "IPv4 or IPv6 address" if passive else "IP address or host name"
-        raise InvalidValue(f"northbound.ovn.remotes: {str(address)!r} is not a valid {expected}.") from error
+        raise InvalidValue(f"northbound.ovn.internal_remotes: {str(address)!r} is not a valid {expected}.") from error
     text = f"[{host}]" if host.version == 6 else str(host)
     return f"{method}:{port}:{text}" if passive else f"{method}:{text}:{port}"

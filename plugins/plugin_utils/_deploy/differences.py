@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.dat
     cluster_problems,
 )
 
-Found = Mapping[str, Mapping[str, Any]]  # the result of central_info or deployment_info, by host
+Found = Mapping[str, Mapping[str, Any]]  # the result of internal_central_info or internal_deployment_info, by host
 
 _SHOWN = 20  # hosts
 # By mode, the databases that only the playbook restore can recreate. Clients refill a standalone Southbound, but reject

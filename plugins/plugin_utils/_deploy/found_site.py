@@ -26,7 +26,7 @@ _PLAIN = re.compile(r"[\w.:/@\[\]-]*")
 
 
 class FoundHost(NamedTuple):
-    """A host as process_info describes it.
+    """A host as internal_process_info describes it.
 
     :param daemons: by the name of their database, or else of their program.
     :param settings: those of ovn-controller.

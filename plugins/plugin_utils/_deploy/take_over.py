@@ -39,7 +39,7 @@ _MANAGER = "snap.microovn.daemon.service"
 def take_over_plan(found: Mapping[str, Row], recorded: Mapping[str, str], back: bool = False) -> Row:
     """Return the inventory of a running site, and for each host what moves to the units of the roles.
 
-    :param found: the results of `process_info` by host.
+    :param found: the results of `internal_process_info` by host.
     :param recorded: JSON texts that hosts have kept of `record`, or empty ones.
     :param back: whether the daemons return to the units in these records.
     """

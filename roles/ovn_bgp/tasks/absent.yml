@@ -1,6 +1,6 @@
 ---
 - name: Stop BIRD, and remove its files
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
     parts: "{{ __ovn_bgp_bird_parts }}"
     state: absent

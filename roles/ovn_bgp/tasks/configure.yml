@@ -22,7 +22,7 @@
   register: __ovn_bgp_written
 
 - name: Write the BIRD unit
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
     parts: "{{ __ovn_bgp_bird_parts }}"
     steps: [files]

@@ -3,7 +3,7 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_bgp_list | northbound.ovn.plan('packages_of') }}"
+    __ovn_packages_names: "{{ __ovn_bgp_list | northbound.ovn.internal_plan('packages_of') }}"
 
 # The role runs a BIRD of its own, beside one that the host may have for other purposes.
 - name: Stop the BIRD that a new package has started

@@ -1,6 +1,6 @@
 ---
 - name: Check the groups, the passwords and the interface
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: role_checks
     with_play: true
     given: {role: ovn_bgp, complaints: __ovn_bgp_complaints}

@@ -32,7 +32,7 @@
   when: __ovn_bgp_found.tables is defined
 
 - name: Plan the BGP sessions
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: bgp_plan
     given:
       host: "{{ inventory_hostname }}"

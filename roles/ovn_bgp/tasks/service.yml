@@ -1,6 +1,6 @@
 ---
 - name: Start BIRD, or reload it, which keeps its sessions
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
     parts: "{{ __ovn_bgp_bird_parts }}"
     steps: [services]

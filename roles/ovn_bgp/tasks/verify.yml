@@ -8,7 +8,7 @@
   failed_when: not __ovn_bgp_state.running
 
 - name: Show neighbors without a session
-  northbound.ovn.answer:
+  northbound.ovn.internal_answer:
     lines:
       - >-
         {{ inventory_hostname }}:

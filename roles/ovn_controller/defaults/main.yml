@@ -7,9 +7,10 @@ ovn_controller_manage_packages: true
 ovn_controller_system_id: "{{ ovn_system_id | default(inventory_hostname) }}"
 ovn_controller_sb_remotes: >-
   {{ ovn_sb_remotes | default(
-       groups['ovn_sb_relay'] | default([]) | northbound.ovn.host_addresses(hostvars) | northbound.ovn.remotes(6652, tls=ovn_controller_tls | bool)
-       | default(groups['ovn_central'] | default([]) | northbound.ovn.host_addresses(hostvars, serving=true)
-                 | northbound.ovn.remotes(6642, tls=ovn_controller_tls | bool), true)) }}
+       groups['ovn_sb_relay'] | default([]) | northbound.ovn.internal_host_addresses(hostvars)
+       | northbound.ovn.internal_remotes(6652, tls=ovn_controller_tls | bool)
+       | default(groups['ovn_central'] | default([]) | northbound.ovn.internal_host_addresses(hostvars, serving=true)
+                 | northbound.ovn.internal_remotes(6642, tls=ovn_controller_tls | bool), true)) }}
 ovn_controller_tls: "{{ ovn_tls | default(true) | bool }}"
 ovn_controller_tls_private_key: "{{ ovn_tls_private_key | default('/etc/ovn/tls/key.pem') }}"
 ovn_controller_tls_certificate: "{{ ovn_tls_certificate | default('/etc/ovn/tls/cert.pem') }}"

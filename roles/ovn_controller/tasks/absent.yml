@@ -38,7 +38,7 @@
       when: not ansible_check_mode
 
     - name: Disable the services of the chassis
-      northbound.ovn.installation:
+      northbound.ovn.internal_installation:
         list: "{{ __ovn_controller_list }}"
         parts: [underlay, controller, boot]
         steps: [services]
@@ -62,6 +62,6 @@
     state: absent
 
 - name: Remove the files and services of the role
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_controller_list }}"
     state: absent

@@ -1,7 +1,7 @@
 ---
 # Not every installation starts Open vSwitch, and the configuration is in its database.
 - name: Start Open vSwitch, and install the chassis programs
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_controller_list }}"
     parts: [switch, programs]
   register: __ovn_controller_switch
@@ -25,7 +25,7 @@
   when: not __ovn_controller_fresh
 
 - name: Show settings of other programs
-  northbound.ovn.answer:
+  northbound.ovn.internal_answer:
     lines:
       - >-
         {{ inventory_hostname }}:
@@ -37,7 +37,7 @@
     label: "{{ item.key }}"
 
 - name: Install the files and services of the chassis
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_controller_list }}"
     except_parts: [switch, programs, uplinks]
     steps: [files, services]
@@ -46,7 +46,7 @@
 
 # The package can have started it before it had its files.
 - name: Compare the TLS options of the running ovn-controller
-  northbound.ovn.daemon_info:
+  northbound.ovn.internal_daemon_info:
     commands: {ovn-controller: "{{ __ovn_controller_tls_options if ovn_controller_tls | bool else [] }}"}
   register: __ovn_controller_running
 

@@ -25,7 +25,7 @@
       said: "{{ ovn_controller_encap_types | sort == __ovn_controller_encap_types | sort }}"
       steps: >-
         {{ __ovn_controller_now.row.external_ids
-           | northbound.ovn.plan('encap_steps', __ovn_controller_encap_types, __ovn_controller_plan.encap_ips, ansible_facts,
+           | northbound.ovn.internal_plan('encap_steps', __ovn_controller_encap_types, __ovn_controller_plan.encap_ips, ansible_facts,
                                         __ovn_controller_attached.tables.Interface) }}
 
 - name: Check that packets of workloads fit into the new tunnels

@@ -11,7 +11,7 @@
 - name: Change hardware offload
   vars:
     __ovn_controller_offload: >-
-      {{ __ovn_controller_offload_now.tables.Open_vSwitch[0].other_config | northbound.ovn.plan('offload_plan', __ovn_controller_offload_settings) }}
+      {{ __ovn_controller_offload_now.tables.Open_vSwitch[0].other_config | northbound.ovn.internal_plan('offload_plan', __ovn_controller_offload_settings) }}
   block:
     - name: Configure hardware offload
       northbound.ovn.row:

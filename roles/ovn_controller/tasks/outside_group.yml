@@ -6,7 +6,7 @@
   register: __ovn_controller_drop_in
 
 - name: Check that no new chassis gets full access to the databases
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: chassis_outside_group
     with_play: true
     given:

@@ -1,13 +1,13 @@
 ---
 - name: Check the chassis groups and variables
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: role_checks
     with_play: true
     given: {role: ovn_controller}
     refusal: The chassis was not changed.
 
 - name: Compare the chassis with its settings
-  northbound.ovn.deployment_info:
+  northbound.ovn.internal_deployment_info:
     settings: "{{ __ovn_controller_settings | combine(__ovn_controller_offload_settings) }}"
     lists: "{{ [__ovn_controller_list] + ([__ovn_names_hold_list] if __ovn_controller_manages_packages else []) }}"
     manage_packages: "{{ __ovn_controller_manages_packages }}"

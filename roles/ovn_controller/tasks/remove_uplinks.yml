@@ -1,6 +1,6 @@
 ---
 - name: Stop the ovn-uplinks service
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_controller_list }}"
     parts: [uplinks]
     steps: [services]
@@ -12,7 +12,7 @@
     removes: /usr/local/lib/ovn-uplinks/uplinks.json
 
 - name: Remove the files of the ovn-uplinks service
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_controller_list }}"
     parts: [uplinks]
     state: absent

@@ -1,6 +1,6 @@
 ---
 - name: Install the ovn-uplinks service, which connects bridges to a Linux bridge or to the host
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_controller_list }}"
     parts: [uplinks]
     steps: [files]
@@ -15,7 +15,7 @@
 
 # When the service has started, the uplinks are connected.
 - name: Start the ovn-uplinks service
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_controller_list }}"
     parts: [uplinks]
     steps: [services]

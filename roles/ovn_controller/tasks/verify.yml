@@ -59,7 +59,7 @@
 
 # The cause may be a cable, or a firewall of the administrator, so it does not stop the deployment.
 - name: Show physical networks without a working uplink
-  northbound.ovn.answer:
+  northbound.ovn.internal_answer:
     lines:
       - "{{ inventory_hostname }}: {{ item.text }} {{ item.seen }} {{ item.remedy }}"
   loop: "{{ __ovn_controller_info.findings | default([]) | selectattr('network') }}"
@@ -68,7 +68,7 @@
 
 # The playbook health reports the smallest value of all chassis.
 - name: Show the largest MTU of workloads
-  northbound.ovn.answer:
+  northbound.ovn.internal_answer:
     lines:
       - >-
         {{ inventory_hostname }}:

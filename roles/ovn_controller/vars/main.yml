@@ -159,7 +159,7 @@ __ovn_controller_list:
         - /usr/local/libexec/ovn/port_settings.py
         - /usr/local/libexec/ovn/workload.py
 
-# What the chassis is planned from. The module deployment_info adds what only the host knows.
+# What the chassis is planned from. The module internal_deployment_info adds what only the host knows.
 __ovn_controller_settings:
   state: "{{ ovn_controller_state }}"
   system_id: "{{ ovn_controller_system_id }}"
@@ -207,7 +207,7 @@ __ovn_controller_external_ids: >-
   {{ ({'ovn-remote-probe-interval': 60000} if groups['ovn_chassis'] | default([]) | length >= 250 else {}) | combine(ovn_controller_external_ids) }}
 
 __ovn_controller_manages_packages: "{{ ovn_controller_manage_packages | bool and __ovn_names_manage_packages }}"
-__ovn_controller_uplinks: "{{ ovn_controller_bridge_mappings | northbound.ovn.plan('uplink_needs') }}"
+__ovn_controller_uplinks: "{{ ovn_controller_bridge_mappings | northbound.ovn.internal_plan('uplink_needs') }}"
 
 # With the userspace datapath, a bridge carries the tunnel addresses.
 __ovn_controller_underlay: "{{ ovn_controller_datapath == 'netdev' and ovn_controller_underlay_bridge | length > 0 }}"

@@ -1,7 +1,7 @@
 ---
 # One host at a time, and the active daemon last: a standby one then takes over. A daemon that does not respond restarts with the standby ones.
 - name: Read the status of {{ ovn_daemon.name }}
-  northbound.ovn.daemon_info:
+  northbound.ovn.internal_daemon_info:
   register: __ovn_daemon_before
 
 - name: Restart {{ ovn_daemon.name }}

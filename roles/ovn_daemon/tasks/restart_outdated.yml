@@ -1,6 +1,6 @@
 ---
 - name: Show the reason for the restart of {{ ovn_daemon.name }}
-  northbound.ovn.answer:
+  northbound.ovn.internal_answer:
     lines:
       - "{{ inventory_hostname }}: {{ ovn_daemon.name }} restarts, since {{ __ovn_daemon_started.outdated[ovn_daemon.name] }}"
 

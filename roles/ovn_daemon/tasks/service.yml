@@ -1,6 +1,6 @@
 ---
 - name: Start or stop {{ ovn_daemon.name }}
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ ovn_daemon.list }}"
     steps: [daemons, services]
   register: __ovn_daemon_started
@@ -14,11 +14,11 @@
   when: ovn_daemon.name in __ovn_daemon_started.outdated
 
 - name: Compare the running daemons with the settings of systemd
-  northbound.ovn.daemon_info:
+  northbound.ovn.internal_daemon_info:
   register: __ovn_daemon_found
 
 - name: Show settings that take effect when a daemon restarts
-  northbound.ovn.answer:
+  northbound.ovn.internal_answer:
     lines:
       - >-
         {{ inventory_hostname }}:

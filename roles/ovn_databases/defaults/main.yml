@@ -6,7 +6,7 @@ ovn_databases_mode: raft
 ovn_databases_virtual_address: ""
 
 # The host's address, and the addresses on which its servers listen for clients.
-ovn_databases_address: "{{ [inventory_hostname] | northbound.ovn.host_addresses(hostvars) | first }}"
+ovn_databases_address: "{{ [inventory_hostname] | northbound.ovn.internal_host_addresses(hostvars) | first }}"
 ovn_databases_listen_addresses: ["{{ ovn_databases_virtual_address if ovn_databases_mode == 'active-backup' else ovn_databases_address }}"]
 
 # Set absent for one host in the inventory to remove its members from the clusters.

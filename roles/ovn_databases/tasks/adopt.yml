@@ -2,7 +2,7 @@
 # For northbound.ovn.take_over, on one host after the other: the database servers and ovn-northd continue in other units. They come from another system, or
 # return to it. `__ovn_databases_moves` is this host's part of the plan.
 - name: Set the addresses on which the servers of the role listen
-  northbound.ovn.ovsdb_member:
+  northbound.ovn.internal_ovsdb_member:
     database: "{{ item.database }}"
     state: prepared
     listeners: "{{ __ovn_databases_listeners[item.database] }}"

@@ -1,5 +1,5 @@
 ---
 - name: Install the backup program, and start or stop its timers
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_databases_list }}"
     parts: [backup, unrecorded_backup]

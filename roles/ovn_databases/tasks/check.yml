@@ -9,7 +9,7 @@
   when: __ovn_databases_pair
 
 - name: Check the database groups and variables
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: role_checks
     with_play: true
     given: {role: ovn_databases, complaints: __ovn_databases_complaints, group: "{{ __ovn_databases_group }}"}

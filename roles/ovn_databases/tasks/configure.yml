@@ -1,6 +1,6 @@
 ---
 - name: Create, join, keep or leave the database members
-  northbound.ovn.ovsdb_member:
+  northbound.ovn.internal_ovsdb_member:
     database: "{{ item.name }}"
     state: "{{ (__ovn_databases_action.action in ['leave', 'retire']) | ternary('absent', 'present') }}"
     create: "{{ __ovn_databases_action.action == 'create' }}"

@@ -3,7 +3,7 @@
   when: __ovn_names_does_site_steps
   block:
     - name: Find the backups of a deployed host
-      northbound.ovn.central_info:
+      northbound.ovn.internal_central_info:
         lists: ["{{ __ovn_databases_list }}"]
         listeners: "{{ __ovn_databases_listeners }}"
         backup_directory: "{{ ovn_databases_backup_directory }}"
@@ -11,7 +11,7 @@
       register: __ovn_databases_earlier
 
     - name: Check that no lost database has backups
-      northbound.ovn.plan:
+      northbound.ovn.internal_plan:
         name: lost_databases
         reported: {found: __ovn_databases_earlier}
         given: {mode: "{{ ovn_databases_mode }}"}
@@ -27,6 +27,6 @@
       {{ __ovn_databases_raft_address }}. Set ovn_address in the inventory instead. To serve clients at another address, set ovn_databases_listen_addresses.
     quiet: true
   vars:
-    __ovn_databases_raft_address: "{{ [inventory_hostname] | northbound.ovn.host_addresses(hostvars) | first }}"
+    __ovn_databases_raft_address: "{{ [inventory_hostname] | northbound.ovn.internal_host_addresses(hostvars) | first }}"
   any_errors_fatal: true
   when: ovn_databases_mode == 'raft'

@@ -12,7 +12,7 @@
 
 # Our unit does not start without the file of the listeners. Until configure.yml changes them, clients connect as before.
 - name: Keep the listeners of servers that another system has started
-  northbound.ovn.ovsdb_member:
+  northbound.ovn.internal_ovsdb_member:
     database: "{{ item.database }}"
     address: "{{ item.address | default(omit, true) }}"
     listeners: "{{ item.listeners }}"
@@ -22,7 +22,7 @@
 
 # Before the packages: their first start must not find a unit that creates a database.
 - name: Write the files of the database servers
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_databases_list }}"
     except_parts: [backup, unrecorded_backup]
     steps: [files]
@@ -31,7 +31,7 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_databases_list | northbound.ovn.plan('packages_of') }}"
+    __ovn_packages_names: "{{ __ovn_databases_list | northbound.ovn.internal_plan('packages_of') }}"
 
 - name: Label the ports and files of the databases for SELinux
   ansible.builtin.include_tasks: selinux.yml

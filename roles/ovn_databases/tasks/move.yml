@@ -2,11 +2,11 @@
 # For northbound.ovn.convert, on one host after the other: the members of the databases in `__ovn_databases_moves` leave their clusters and join
 # again at the address that the inventory has now. Other members may have moved already or not, so both protocols are tried.
 - name: Read the database members of the host
-  northbound.ovn.ovsdb_member_info:
+  northbound.ovn.internal_ovsdb_member_info:
   register: __ovn_databases_before
 
 - name: Leave the database clusters
-  northbound.ovn.ovsdb_member:
+  northbound.ovn.internal_ovsdb_member:
     database: "{{ item.name }}"
     state: absent
     unit: "{{ item.unit }}"
@@ -16,7 +16,7 @@
   when: __ovn_databases_before.members[item.name].address != __ovn_databases_addresses[item.name][inventory_hostname]
 
 - name: Join the database clusters at the new address
-  northbound.ovn.ovsdb_member:
+  northbound.ovn.internal_ovsdb_member:
     database: "{{ item.name }}"
     address: "{{ __ovn_databases_addresses[item.name][inventory_hostname] }}"
     join: "{{ __ovn_databases_others | map('regex_replace', '^...', 'ssl') + __ovn_databases_others | map('regex_replace', '^...', 'tcp') }}"
@@ -36,7 +36,7 @@
     label: "{{ item.unit }}"
 
 - name: Wait until the database servers are in their clusters
-  northbound.ovn.ovsdb_member_info:
+  northbound.ovn.internal_ovsdb_member_info:
     databases: ["{{ item.name }}"]
     servers: "{{ __ovn_databases_members | length }}"
     timeout: 120

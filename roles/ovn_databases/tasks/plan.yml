@@ -1,13 +1,13 @@
 ---
 - name: Read the database members of the host
-  northbound.ovn.ovsdb_member_info:
+  northbound.ovn.internal_ovsdb_member_info:
     databases: "{{ __ovn_databases_databases | map(attribute='name') }}"
     addresses: "{{ [ovn_databases_address] + ovn_databases_listen_addresses | difference([ovn_databases_virtual_address]) }}"
   register: __ovn_databases_found
 
 # The running process counts: a run that was interrupted before the restart has left new settings unused.
 - name: Compare the running database servers with the settings
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_databases_list }}"
     steps: []
   check_mode: true
@@ -17,7 +17,7 @@
 
 # If one host has to refuse, no host writes anything.
 - name: Plan the database members of all hosts
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: cluster_plan
     reported: {found: __ovn_databases_found.members, foreign_addresses: __ovn_databases_found.foreign_addresses, outdated: __ovn_databases_running.outdated}
     given:

@@ -32,7 +32,7 @@
       changed_when: true
 
     - name: Move the database of the backup server aside
-      northbound.ovn.ovsdb_file:
+      northbound.ovn.internal_ovsdb_file:
         database: "{{ item.name }}"
         unit: "{{ item.unit }}"
       loop: "{{ __ovn_databases_databases }}"

@@ -3,7 +3,7 @@
 # run of the role creates the clusters: the host with the standalone database creates one, and the hosts without a database join it.
 # Before the new database exists, so that an interrupted run finds the newest data where it was.
 - name: Move the databases of the other hosts aside
-  northbound.ovn.ovsdb_file:
+  northbound.ovn.internal_ovsdb_file:
     database: "{{ item.name }}"
     unit: "{{ item.unit }}"
   loop: "{{ __ovn_databases_replaced | rejectattr('name', 'in', __ovn_databases_from_here) }}"
@@ -11,7 +11,7 @@
     label: "{{ item.name }}"
 
 - name: Recreate the lost databases
-  northbound.ovn.ovsdb_file:
+  northbound.ovn.internal_ovsdb_file:
     database: "{{ item.name }}"
     contents: "{{ __ovn_databases_sources[item.name].contents }}"
     unit: "{{ item.unit }}"

@@ -1,6 +1,6 @@
 ---
 - name: Show why database servers restart
-  northbound.ovn.answer:
+  northbound.ovn.internal_answer:
     lines:
       - >-
         {{ inventory_hostname }}: {{ item.unit }} restarts, since

@@ -7,7 +7,7 @@
   when: inventory_hostname in __ovn_databases_plan.restarting
 
 - name: Start the database servers, unless Pacemaker starts them
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_databases_list }}"
     except_parts: [backup, unrecorded_backup]
     steps: [daemons, services]

@@ -1,6 +1,6 @@
 ---
 - name: Wait for the database servers to be in their clusters
-  northbound.ovn.ovsdb_member_info:
+  northbound.ovn.internal_ovsdb_member_info:
     databases: "{{ __ovn_databases_databases | map(attribute='name') }}"
     servers: "{{ (ovn_databases_mode == 'raft') | ternary(__ovn_databases_members | length, 0) }}"
     timeout: 60
@@ -11,7 +11,7 @@
   failed_when: __ovn_databases_verified.members is undefined # the next task reports the rest
 
 - name: Verify the members, leader and election timer of the databases
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: server_check
     reported: {found: __ovn_databases_verified.members}
     given:
@@ -30,7 +30,7 @@
     # The virtual address presents the certificate of the active host.
     endpoints: >-
       {{ [] if __ovn_databases_verified.members.values() | selectattr('replication', 'eq', 'replicating') | list
-         else [ovn_databases_listen_addresses | first] | northbound.ovn.remotes(__ovn_databases_databases | map(attribute='ports') | flatten) }}
+         else [ovn_databases_listen_addresses | first] | northbound.ovn.internal_remotes(__ovn_databases_databases | map(attribute='ports') | flatten) }}
   register: __ovn_databases_tls
   failed_when: __ovn_databases_tls is failed or __ovn_databases_tls.problems | length > 0
   when: ovn_databases_tls | bool

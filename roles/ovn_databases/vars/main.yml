@@ -66,11 +66,12 @@ __ovn_databases_list:
 __ovn_databases_group: ovn_central
 __ovn_databases_databases: "{{ __ovn_names_databases[__ovn_databases_group] }}"
 __ovn_databases_listeners: >-
-  {{ __ovn_databases_databases | northbound.ovn.plan('listeners', ovn_databases_listen_addresses, tls=ovn_databases_tls | bool, rbac=ovn_databases_rbac | bool,
+  {{ __ovn_databases_databases
+     | northbound.ovn.internal_plan('listeners', ovn_databases_listen_addresses, tls=ovn_databases_tls | bool, rbac=ovn_databases_rbac | bool,
        inactivity_probe=ovn_databases_inactivity_probe) }}
 
 # The databases, each with the command line of its server.
-__ovn_databases_servers: "{{ __ovn_databases_databases | northbound.ovn.plan('database_servers', **__ovn_databases_server_settings) }}"
+__ovn_databases_servers: "{{ __ovn_databases_databases | northbound.ovn.internal_plan('database_servers', **__ovn_databases_server_settings) }}"
 __ovn_databases_server_settings:
   tls: "{{ ovn_databases_tls | bool }}"
   private_key: "{{ ovn_databases_private_key }}"
@@ -112,7 +113,7 @@ __ovn_databases_in_batches: "{{ __ovn_databases_reached | difference(ansible_pla
 
 # The wanted Raft addresses, by database and host.
 __ovn_databases_addresses: >-
-  {{ __ovn_databases_databases | northbound.ovn.plan('raft_addresses', __ovn_databases_members, hostvars, tls=ovn_databases_tls | bool) }}
+  {{ __ovn_databases_databases | northbound.ovn.internal_plan('raft_addresses', __ovn_databases_members, hostvars, tls=ovn_databases_tls | bool) }}
 
 # With active-backup: whether Pacemaker already runs the databases, the names of the hosts there, and the host that is active first.
 __ovn_databases_managed: "{{ __ovn_databases_pair and 'id=\"ovn-databases\"' in __ovn_databases_cluster.stdout }}"

@@ -1,14 +1,14 @@
 ---
 # Keeps chassis away from the databases of this host, whether or not firewalld or ufw is active.
 - name: Install nftables if possible
-  northbound.ovn.packages:
-    names: "{{ __ovn_firewall_list | northbound.ovn.plan('packages_of') }}"
+  northbound.ovn.internal_packages:
+    names: "{{ __ovn_firewall_list | northbound.ovn.internal_plan('packages_of') }}"
   register: __ovn_firewall_packages
   ignore_errors: true # verify.yml reports the consequence
   when: __ovn_firewall_refuses
 
 - name: Install or remove the units that load the rules
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_firewall_list }}"
 
 # Once for all hosts. With run_once, the settings of a chassis could decide.
@@ -18,8 +18,8 @@
   when: inventory_hostname == __ovn_firewall_first_server
 
 - name: Refuse hosts that may not reach the databases
-  northbound.ovn.port_guard:
-    ports: "{{ __ovn_firewall_shared | northbound.ovn.plan('host_rules', group_names) }}"
+  northbound.ovn.internal_port_guard:
+    ports: "{{ __ovn_firewall_shared | northbound.ovn.internal_plan('host_rules', group_names) }}"
     refused: "{{ __ovn_firewall_shared.refused }}"
     prune: "{{ __ovn_firewall_shared.unknown | length == 0 }}"
     keep_admitted: "{{ __ovn_firewall_only_adds and __ovn_firewall_refuses }}"

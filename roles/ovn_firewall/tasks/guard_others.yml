@@ -1,13 +1,13 @@
 ---
 # The database hosts in `__ovn_firewall_others` refuse the chassis of this run too. The settings of each of these hosts count, and its other rules stay.
 - name: Block the chassis at the databases of other hosts
-  northbound.ovn.port_guard:
-    ports: "{{ __ovn_firewall_theirs | northbound.ovn.plan('host_rules', hostvars[item].group_names) }}"
+  northbound.ovn.internal_port_guard:
+    ports: "{{ __ovn_firewall_theirs | northbound.ovn.internal_plan('host_rules', hostvars[item].group_names) }}"
     refused: "{{ __ovn_firewall_theirs.refused }}"
     keep_admitted: "{{ __ovn_firewall_only_adds }}"
     create: "{{ not __ovn_firewall_only_adds }}"
   vars:
-    __ovn_firewall_theirs: "{{ __ovn_firewall_ports | northbound.ovn.plan('guarded_ports', groups, hostvars, __ovn_firewall_listed) }}"
+    __ovn_firewall_theirs: "{{ __ovn_firewall_ports | northbound.ovn.internal_plan('guarded_ports', groups, hostvars, __ovn_firewall_listed) }}"
     __ovn_firewall_listed:
       clients: "{{ hostvars[item].ovn_firewall_clients | default(ovn_firewall_clients) }}"
       sites: "{{ hostvars[item].ovn_firewall_sites | default(ovn_firewall_sites) }}"
@@ -20,7 +20,7 @@
   when: hostvars[item].ovn_firewall_refuse | default(ovn_firewall_refuse) != 'nobody'
 
 - name: Show the databases that stay open to the chassis
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: filter_extension_report
     given:
       results: "{{ __ovn_firewall_other_guards.results | default([]) }}"

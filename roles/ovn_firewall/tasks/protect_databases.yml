@@ -27,7 +27,7 @@
   when: __ovn_firewall_protects
 
 - name: Show the hosts that the databases refuse
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: firewall_report
     reported: {guards: __ovn_firewall_guard, packages: __ovn_firewall_packages}
     given:

@@ -1,6 +1,6 @@
 ---
 - name: Show closed ports, and the hosts that the databases refuse
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: firewall_report
     reported: {firewalls: __ovn_firewall_found, guards: __ovn_firewall_guard, packages: __ovn_firewall_packages}
     given:

@@ -1,5 +1,5 @@
 ---
-# What the role puts on a host. The module port_guard writes and loads the rules themselves.
+# What the role puts on a host. The module internal_port_guard writes and loads the rules themselves.
 __ovn_firewall_list:
   role: ovn_firewall
   parts:
@@ -65,8 +65,9 @@ __ovn_firewall_speaks_bgp: "{{ ovn_bgp_as | default(0) is truthy and (ovn_bgp_ev
 
 # Who may reach the databases. This reads the addresses of all hosts, so tasks store it in __ovn_firewall_access.
 __ovn_firewall_current_access: >-
-  {{ __ovn_firewall_ports | northbound.ovn.plan('guarded_ports', groups, hostvars, __ovn_firewall_sources, unlisted=ovn_firewall_refuse == 'unlisted') }}
+  {{ __ovn_firewall_ports
+     | northbound.ovn.internal_plan('guarded_ports', groups, hostvars, __ovn_firewall_sources, unlisted=ovn_firewall_refuse == 'unlisted') }}
 __ovn_firewall_free_access: {refused: [], unknown: []}
 
 # The guarded ports of this host.
-__ovn_firewall_guarded: "{{ __ovn_firewall_access | northbound.ovn.plan('host_rules', group_names) }}"
+__ovn_firewall_guarded: "{{ __ovn_firewall_access | northbound.ovn.internal_plan('host_rules', group_names) }}"

@@ -6,7 +6,7 @@ ovn_interconnect_zone: ""
 ovn_interconnect_state: present
 
 # The hosts of the interconnection databases. A site without the group ovn_interconnect sets their addresses.
-ovn_interconnect_addresses: "{{ groups['ovn_interconnect'] | default([]) | northbound.ovn.host_addresses(hostvars, serving=true) }}"
+ovn_interconnect_addresses: "{{ groups['ovn_interconnect'] | default([]) | northbound.ovn.internal_host_addresses(hostvars, serving=true) }}"
 
 # The CA certificates of all sites, as texts, if the sites have different CAs.
 ovn_interconnect_ca_certs: []

@@ -4,7 +4,7 @@
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/preflight.yml"
 
 - name: Read the members of the interconnection databases
-  northbound.ovn.ovsdb_member_info:
+  northbound.ovn.internal_ovsdb_member_info:
     databases: [OVN_IC_Northbound, OVN_IC_Southbound]
   register: __ovn_interconnect_members
 
@@ -31,7 +31,7 @@
     __ovn_databases_boot_units: [ovn-ic-db] # wants the units of both databases
 
 - name: Record the CA certificates of all sites for their removal
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_interconnect_list }}"
     parts: [trust]
   when: __ovn_interconnect_trusts

@@ -8,7 +8,7 @@
 
 # Before the package, which starts the daemon.
 - name: Write the ovn-ic unit settings
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_interconnect_list }}"
     steps: [files]
 
@@ -16,4 +16,4 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_interconnect_list | northbound.ovn.plan('packages_of') }}"
+    __ovn_packages_names: "{{ __ovn_interconnect_list | northbound.ovn.internal_plan('packages_of') }}"

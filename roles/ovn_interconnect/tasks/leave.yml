@@ -50,7 +50,7 @@
   when: not ansible_check_mode
 
 - name: Stop ovn-ic, and remove its unit settings
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_interconnect_list }}"
 
 - name: Mask ovn-ic, which its package would start again

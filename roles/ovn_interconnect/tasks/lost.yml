@@ -12,7 +12,7 @@
   when: ovn_interconnect_restore | bool
 
 - name: Plan the restore
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: restore_plan
     reported: {found: __ovn_interconnect_members.members, backups: __ovn_interconnect_backups.newest}
     given: {hosts: "{{ ansible_play_hosts }}"}

@@ -26,8 +26,8 @@ __ovn_interconnect_ca_cert: /etc/ovn/tls/interconnect-ca.pem
 __ovn_interconnect_remotes:
   OVN_Northbound: "{{ __ovn_names_northbound.remotes }}"
   OVN_Southbound: "{{ __ovn_names_southbound.remotes }}"
-  OVN_IC_Northbound: "{{ ovn_interconnect_addresses | northbound.ovn.remotes(6645, tls=__ovn_names_tls) }}"
-  OVN_IC_Southbound: "{{ ovn_interconnect_addresses | northbound.ovn.remotes(6646, tls=__ovn_names_tls) }}"
+  OVN_IC_Northbound: "{{ ovn_interconnect_addresses | northbound.ovn.internal_remotes(6645, tls=__ovn_names_tls) }}"
+  OVN_IC_Southbound: "{{ ovn_interconnect_addresses | northbound.ovn.internal_remotes(6646, tls=__ovn_names_tls) }}"
 
 __ovn_interconnect_daemon:
   name: ovn-ic
@@ -47,11 +47,11 @@ __ovn_interconnect_arguments:
   # It connects only to the clusters with these IDs: it would delete the transit switches that another interconnection lacks.
   - >-
     --ic-nb-db={{ __ovn_interconnect_remotes.OVN_IC_Northbound
-                  | northbound.ovn.plan('with_cluster_id', __ovn_interconnect_ids.results[0].stdout | default('')) }}
+                  | northbound.ovn.internal_plan('with_cluster_id', __ovn_interconnect_ids.results[0].stdout | default('')) }}
   - >-
     --ic-sb-db={{ __ovn_interconnect_remotes.OVN_IC_Southbound
-                  | northbound.ovn.plan('with_cluster_id', __ovn_interconnect_ids.results[1].stdout | default('')) }}
-__ovn_interconnect_tls_options: "{{ __ovn_interconnect_identity | northbound.ovn.plan('identity_options') }}"
+                  | northbound.ovn.internal_plan('with_cluster_id', __ovn_interconnect_ids.results[1].stdout | default('')) }}
+__ovn_interconnect_tls_options: "{{ __ovn_interconnect_identity | northbound.ovn.internal_plan('identity_options') }}"
 
 # Whether the databases respond. In check mode, they may not exist yet.
 __ovn_interconnect_reached: "{{ __ovn_interconnect_ids.results | rejectattr('rc', 'eq', 0) | length == 0 }}"

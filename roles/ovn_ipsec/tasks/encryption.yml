@@ -16,7 +16,7 @@
   ignore_errors: true # the next task reports the result
 
 - name: Check the encryption of the tunnels
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: encryption_report
     given:
       results: "{{ __ovn_ipsec_written.results | default([]) }}"

@@ -1,6 +1,6 @@
 ---
 - name: Check the IPsec groups and variables
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: role_checks
     with_play: true
     given: {role: ovn_ipsec}

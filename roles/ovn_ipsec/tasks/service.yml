@@ -1,4 +1,4 @@
 ---
 - name: Start the Open vSwitch IPsec daemon, or restart it with a new certificate
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_ipsec_list }}"

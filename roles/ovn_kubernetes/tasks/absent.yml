@@ -1,6 +1,6 @@
 ---
 - name: Stop the Kubernetes network services
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_kubernetes_list }}"
     steps: [services]
     state: absent
@@ -12,7 +12,7 @@
     removes: /usr/local/libexec/ovn/kubernetes_node.py
 
 - name: Remove the Kubernetes network files
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_kubernetes_list }}"
     state: absent
 

@@ -3,7 +3,7 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_kubernetes_list | northbound.ovn.plan('packages_of') }}"
+    __ovn_packages_names: "{{ __ovn_kubernetes_list | northbound.ovn.internal_plan('packages_of') }}"
 
 - name: Install the CNI plugins on nodes
   ansible.builtin.include_tasks:

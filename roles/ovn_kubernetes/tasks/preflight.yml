@@ -1,6 +1,6 @@
 ---
 - name: Check the Kubernetes network groups and variables
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: role_checks
     with_play: true
     given: {role: ovn_kubernetes, complaints: __ovn_kubernetes_complaints}

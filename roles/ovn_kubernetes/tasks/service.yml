@@ -1,6 +1,6 @@
 ---
 - name: Package the controller
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: kubernetes_program
   register: __ovn_kubernetes_program
   run_once: true
@@ -15,6 +15,6 @@
   when: __ovn_kubernetes_is_central
 
 - name: Write the Kubernetes network files, and start the services
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_kubernetes_list }}"
     restart: "{{ ['ovn-kubernetes'] if __ovn_kubernetes_written is changed else [] }}" # check mode has not written the file

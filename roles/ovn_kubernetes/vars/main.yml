@@ -42,9 +42,9 @@ __ovn_kubernetes_settings:
   addresses: "{{ ovn_kubernetes_addresses }}"
   switches: "{{ ovn_kubernetes_switches }}"
   workloads: "{{ ovn_kubernetes_workloads }}"
-  nodes: "{{ groups['ovn_kubernetes'] | default([]) | northbound.ovn.plan('kubernetes_nodes', hostvars) }}"
+  nodes: "{{ groups['ovn_kubernetes'] | default([]) | northbound.ovn.internal_plan('kubernetes_nodes', hostvars) }}"
   remotes: "{{ __ovn_names_northbound.remotes }}"
-  local: "{{ [inventory_hostname] | northbound.ovn.host_addresses(hostvars) | northbound.ovn.remotes(6641, tls=__ovn_names_tls) | first }}"
+  local: "{{ [inventory_hostname] | northbound.ovn.internal_host_addresses(hostvars) | northbound.ovn.internal_remotes(6641, tls=__ovn_names_tls) | first }}"
 
 # The usual directory of CNI plugins, and that of Debian's packages. The scripts of this role are small, and do not count as the plugin loopback.
 __ovn_kubernetes_cni_directories: [/opt/cni/bin, /usr/lib/cni]
@@ -57,7 +57,7 @@ __ovn_kubernetes_cni_plugins:
 # Messages about wrong variables.
 __ovn_kubernetes_complaints: >-
   {{ __ovn_kubernetes_rules | rejectattr('holds') | map(attribute='message') | list
-     + (__ovn_kubernetes_settings | northbound.ovn.plan('kubernetes_problems') if __ovn_kubernetes_is_central else []) }}
+     + (__ovn_kubernetes_settings | northbound.ovn.internal_plan('kubernetes_problems') if __ovn_kubernetes_is_central else []) }}
 __ovn_kubernetes_rules:
   - holds: "{{ 'kubernetes' in __ovn_names_own.features }}"
     message: The role ovn_kubernetes needs Debian or Ubuntu. Remove the hosts from the group ovn_kubernetes.

@@ -1,4 +1,4 @@
 ---
 - name: Install the metrics collector, and start its timer
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_metrics_list }}"

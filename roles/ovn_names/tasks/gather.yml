@@ -8,7 +8,7 @@
 - name: Gather the addresses of servers that do not run the role
   ansible.builtin.setup:
     gather_subset: ["!all", network]
-  loop: "{{ (ansible_facts | northbound.ovn.plan('missing_facts', groups, hostvars)).servers }}"
+  loop: "{{ (ansible_facts | northbound.ovn.internal_plan('missing_facts', groups, hostvars)).servers }}"
   delegate_to: "{{ item }}"
   delegate_facts: true
   register: __ovn_names_gathered
@@ -35,5 +35,5 @@
     fail_msg: "{{ __ovn_names_elsewhere | join('\n') }}"
     quiet: true
   vars:
-    __ovn_names_elsewhere: "{{ __ovn_names_listening.results | default([]) | northbound.ovn.plan('servers_elsewhere', hostvars) }}"
+    __ovn_names_elsewhere: "{{ __ovn_names_listening.results | default([]) | northbound.ovn.internal_plan('servers_elsewhere', hostvars) }}"
   run_once: true

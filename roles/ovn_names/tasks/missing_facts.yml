@@ -2,7 +2,7 @@
 # Ansible runs a dependency only once in a play if one of its tasks was not skipped.
 - name: Find the missing facts
   ansible.builtin.set_fact:
-    __ovn_names_missing: "{{ ansible_facts | northbound.ovn.plan('missing_facts', groups, hostvars) }}"
+    __ovn_names_missing: "{{ ansible_facts | northbound.ovn.internal_plan('missing_facts', groups, hostvars) }}"
   tags: [always]
 
 - name: Gather the missing facts

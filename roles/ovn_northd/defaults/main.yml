@@ -1,11 +1,11 @@
 ---
 # The database servers: all servers of the cluster, for the Southbound on the port without a role.
 ovn_northd_nb_remotes: >-
-  {{ ovn_nb_remotes | default(groups['ovn_central'] | default([]) | northbound.ovn.host_addresses(hostvars, serving=true)
-     | northbound.ovn.remotes(6641, tls=ovn_northd_tls | bool)) }}
+  {{ ovn_nb_remotes | default(groups['ovn_central'] | default([]) | northbound.ovn.internal_host_addresses(hostvars, serving=true)
+     | northbound.ovn.internal_remotes(6641, tls=ovn_northd_tls | bool)) }}
 ovn_northd_sb_remotes: >-
-  {{ ovn_sb_admin_remotes | default(groups['ovn_central'] | default([]) | northbound.ovn.host_addresses(hostvars, serving=true)
-     | northbound.ovn.remotes(16642, tls=ovn_northd_tls | bool)) }}
+  {{ ovn_sb_admin_remotes | default(groups['ovn_central'] | default([]) | northbound.ovn.internal_host_addresses(hostvars, serving=true)
+     | northbound.ovn.internal_remotes(16642, tls=ovn_northd_tls | bool)) }}
 
 ovn_northd_tls: "{{ ovn_tls | default(true) | bool }}"
 ovn_northd_private_key: "{{ ovn_tls_private_key | default('/etc/ovn/tls/key.pem') }}"

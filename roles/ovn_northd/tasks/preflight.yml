@@ -1,6 +1,6 @@
 ---
 - name: Check the ovn-northd groups and variables
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: role_checks
     with_play: true
     given: {role: ovn_northd, complaints: __ovn_northd_complaints}

@@ -7,7 +7,7 @@
   when: ovn_northd_threads | int > 1
 
 - name: Show that ovn_northd_threads has no effect
-  northbound.ovn.answer:
+  northbound.ovn.internal_answer:
     lines:
       - >-
         {{ inventory_hostname }}:

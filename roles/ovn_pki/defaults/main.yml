@@ -11,7 +11,7 @@ ovn_pki_ca_cert: "{{ ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem') }}"
 ovn_pki_common_name: "{{ ovn_system_id | default(inventory_hostname) }}"
 ovn_pki_subject_alt_names:
   - DNS:{{ inventory_hostname }}
-  - IP:{{ ovn_address if ovn_address | default('') else [inventory_hostname] | northbound.ovn.host_addresses(hostvars) | first }}
+  - IP:{{ ovn_address if ovn_address | default('') else [inventory_hostname] | northbound.ovn.internal_host_addresses(hostvars) | first }}
 
 # The group that can read the private key, for programs that do not run as root, such as neutron. By default, that of OVN's daemons.
 ovn_pki_group: ""

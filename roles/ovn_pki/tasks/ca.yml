@@ -7,7 +7,7 @@
     ansible_python_interpreter: "{{ __ovn_pki_pythons | last }}"
   block:
     - name: Install the packages of the CA
-      northbound.ovn.packages:
+      northbound.ovn.internal_packages:
         names: "{{ __ovn_pki_packages }}"
 
     # Unlike the module file, this leaves an existing directory as it is: other programs may read files there.

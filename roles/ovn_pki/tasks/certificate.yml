@@ -3,7 +3,7 @@
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/sign.yml"
 
 - name: Activate the new key and certificate
-  northbound.ovn.tls_rotation:
+  northbound.ovn.internal_tls_rotation:
     step: install
     private_key: "{{ ovn_pki_private_key }}"
     certificate: "{{ ovn_pki_certificate }}"

@@ -10,7 +10,7 @@
     - ovn_databases_state | default('present') == 'present'
   block:
     - name: Encrypt the CA for the host
-      northbound.ovn.tls_ca_copy:
+      northbound.ovn.internal_tls_ca_copy:
         directory: "{{ ovn_pki_ca_directory }}"
         recipient: "{{ __ovn_pki_copies.outdated[inventory_hostname] }}"
       delegate_to: "{{ __ovn_pki_signer }}"
@@ -18,7 +18,7 @@
       no_log: true # a host key that leaks later would decrypt it
 
     - name: Store the copy of the CA
-      northbound.ovn.tls_ca_copy:
+      northbound.ovn.internal_tls_ca_copy:
         directory: "{{ ovn_pki_ca_directory }}"
         content: "{{ __ovn_pki_exported.content }}"
         private_key: "{{ ovn_pki_private_key }}"

@@ -1,6 +1,6 @@
 ---
 - name: Show when the certificates expire
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: certificate_expiry
     reported: {found: __ovn_pki_found}
     given:

@@ -1,6 +1,6 @@
 ---
 - name: Find the copies of the CA
-  northbound.ovn.tls_ca_copy:
+  northbound.ovn.internal_tls_ca_copy:
     directory: "{{ ovn_pki_ca_directory }}"
     certificate: "{{ hostvars[item].ovn_tls_certificate | default(ovn_pki_certificate) }}"
     ca_cert: "{{ hostvars[item].ovn_tls_ca_cert | default(ovn_pki_ca_cert) }}"

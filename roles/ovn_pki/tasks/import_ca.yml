@@ -21,12 +21,12 @@
         quiet: true
 
     - name: Install the packages of the CA
-      northbound.ovn.packages:
+      northbound.ovn.internal_packages:
         names: "{{ __ovn_pki_packages }}"
       delegate_to: "{{ __ovn_pki_signer }}"
 
     - name: Store the CA certificate and its key
-      northbound.ovn.tls_ca_copy:
+      northbound.ovn.internal_tls_ca_copy:
         directory: "{{ ovn_pki_ca_directory }}"
         foreign_ca_cert: "{{ ovn_pki_import_ca_cert }}"
         foreign_ca_key: "{{ ovn_pki_import_ca_key | string if __ovn_pki_key_is_text else lookup('ansible.builtin.file', __ovn_pki_key_file) }}"

@@ -1,6 +1,6 @@
 ---
 - name: Plan the new certificates of all hosts
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: rotation_plan
     reported: {found: __ovn_pki_found}
     given:

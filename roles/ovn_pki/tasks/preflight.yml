@@ -1,7 +1,7 @@
 ---
 # The other hosts stop as well: their certificates are issued only if every host has valid settings.
 - name: Check the certificate groups and variables
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: role_checks
     with_play: true
     given: {role: ovn_pki, complaints: __ovn_pki_problems}

@@ -1,5 +1,5 @@
 ---
-# Stages a new key and certificate beside those in use, with .new at the end of their names. tls_rotation activates them.
+# Stages a new key and certificate beside those in use, with .new at the end of their names. internal_tls_rotation activates them.
 - name: Create a key, and sign its certificate
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/sign.yml"
 

@@ -1,6 +1,6 @@
 ---
 - name: Write or compare the restricted certificate of the CA
-  northbound.ovn.tls_restricted_ca:
+  northbound.ovn.internal_tls_restricted_ca:
     path: "{{ ovn_pki_ca_directory }}/ca-without-chassis.pem"
     ca_cert: "{{ ovn_pki_ca_directory }}/ca.pem"
     ca_key: "{{ ovn_pki_ca_directory }}/ca-key.pem"

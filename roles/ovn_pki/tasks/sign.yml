@@ -1,7 +1,7 @@
 ---
 # Stages a new key, with .new at the end of its name. Its certificate is in __ovn_pki_signed.
 - name: Install the packages for keys and certificates
-  northbound.ovn.packages:
+  northbound.ovn.internal_packages:
     names: "{{ __ovn_pki_packages }}"
 
 - name: Create the certificate directories

@@ -1,7 +1,7 @@
 ---
-# For playbooks/rotate_certificates.yml: activates staged files (__ovn_pki_step of tls_rotation) and checks them against running servers.
+# For playbooks/rotate_certificates.yml: activates staged files (__ovn_pki_step of internal_tls_rotation) and checks them against running servers.
 - name: Activate the staged files
-  northbound.ovn.tls_rotation:
+  northbound.ovn.internal_tls_rotation:
     step: "{{ __ovn_pki_step }}"
     private_key: "{{ ovn_pki_private_key }}"
     certificate: "{{ ovn_pki_certificate }}"

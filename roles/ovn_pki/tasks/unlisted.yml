@@ -8,7 +8,7 @@
   register: __ovn_pki_chassis_files
 
 - name: Check that no chassis gets access to the Northbound
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: unlisted_certificate
     with_play: true
     given:

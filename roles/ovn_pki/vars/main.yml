@@ -21,9 +21,9 @@ __ovn_pki_renames_host: "{{ __ovn_pki_names_host and __ovn_pki_found.common_name
 # Whether the role does the steps that concern other hosts. It leaves them out for the additional certificates of IPsec and of a VTEP.
 __ovn_pki_does_site_steps: "{{ __ovn_names_does_site_steps and __ovn_pki_names_host and not __ovn_pki_organization }}"
 
-__ovn_pki_lacks_crypto: "{{ ['community.crypto'] | northbound.ovn.plan('missing_collections') | length > 0 }}"
+__ovn_pki_lacks_crypto: "{{ ['community.crypto'] | northbound.ovn.internal_plan('missing_collections') | length > 0 }}"
 
-__ovn_pki_problems: "{{ ansible_facts | northbound.ovn.plan('pki_problems', __ovn_pki_settings) }}"
+__ovn_pki_problems: "{{ ansible_facts | northbound.ovn.internal_plan('pki_problems', __ovn_pki_settings) }}"
 __ovn_pki_settings:
   address: "{{ ovn_address | default('') }}"
   mode: "{{ ovn_pki_mode }}"
@@ -44,7 +44,7 @@ __ovn_pki_without_servers: >-
      | difference(__ovn_pki_members + groups['ovn_sb_relay'] | default([])) }}
 
 # What the certificate must be, as options of tls_info.
-__ovn_pki_wanted: "{{ __ovn_pki_certificate_settings | northbound.ovn.plan('pki_requirements') }}"
+__ovn_pki_wanted: "{{ __ovn_pki_certificate_settings | northbound.ovn.internal_plan('pki_requirements') }}"
 __ovn_pki_certificate_settings:
   mode: "{{ ovn_pki_mode }}"
   private_key: "{{ ovn_pki_private_key }}"
@@ -62,11 +62,12 @@ __ovn_pki_certificate_settings:
 
 # The host whose CA is used, after read_ca.yml.
 __ovn_pki_signer: "{{ __ovn_pki_copies.source if ovn_pki_ca_copies | bool else ovn_pki_ca_host }}"
-__ovn_pki_copies: "{{ __ovn_pki_stored.results | default([]) | northbound.ovn.plan('ca_copies', ovn_pki_ca_host) }}"
+__ovn_pki_copies: "{{ __ovn_pki_stored.results | default([]) | northbound.ovn.internal_plan('ca_copies', ovn_pki_ca_host) }}"
 __ovn_pki_without_ca: |-
   If you have a copy of {{ ovn_pki_ca_directory }}, restore it there, or on another host that you name in ovn_pki_ca_host.
   If the CA is lost, move all certificates aside, and run the playbook again for all hosts. It then creates a new CA:
-    {{ __ovn_pki_groups | select('in', groups) | join(':') | northbound.ovn.plan('ad_hoc_command', 'mv {0} {0}.lost removes={0}'.format(ovn_pki_certificate)) }}
+    {{ __ovn_pki_groups | select('in', groups) | join(':')
+       | northbound.ovn.internal_plan('ad_hoc_command', 'mv {0} {0}.lost removes={0}'.format(ovn_pki_certificate)) }}
 __ovn_pki_groups: [ovn_central, ovn_chassis, ovn_sb_relay, ovn_interconnect, ovn_vtep, ovn_clients]
 
 # Suffix of the CA files: empty for the current CA, .new for the next one.

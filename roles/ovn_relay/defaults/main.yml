@@ -1,9 +1,9 @@
 ---
 # The address on which the relay listens for chassis, and the Southbound servers that it copies.
-ovn_relay_address: "{{ [inventory_hostname] | northbound.ovn.host_addresses(hostvars) | first }}"
+ovn_relay_address: "{{ [inventory_hostname] | northbound.ovn.internal_host_addresses(hostvars) | first }}"
 ovn_relay_sb_remotes: >-
-  {{ ovn_sb_admin_remotes | default(groups['ovn_central'] | default([]) | northbound.ovn.host_addresses(hostvars, serving=true)
-     | northbound.ovn.remotes(16642, tls=ovn_relay_tls | bool)) }}
+  {{ ovn_sb_admin_remotes | default(groups['ovn_central'] | default([]) | northbound.ovn.internal_host_addresses(hostvars, serving=true)
+     | northbound.ovn.internal_remotes(16642, tls=ovn_relay_tls | bool)) }}
 
 # Clients may write only what a chassis has to write, and only their own rows.
 ovn_relay_rbac: "{{ ovn_databases_rbac | default(ovn_relay_tls) | bool }}"

@@ -1,6 +1,6 @@
 ---
 - name: Check the relay groups and variables
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: role_checks
     with_play: true
     given: {role: ovn_relay, complaints: __ovn_relay_complaints}

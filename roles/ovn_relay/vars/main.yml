@@ -26,7 +26,7 @@ __ovn_relay_fresh: "{{ ansible_check_mode and __ovn_packages_installed | default
 
 # OVN's own port for the Southbound, 6642, may be in use by a database server on the same host.
 __ovn_relay_listeners:
-  - targets: "{{ [ovn_relay_address] | northbound.ovn.remotes(6652, tls=ovn_relay_tls | bool, passive=true) }}"
+  - targets: "{{ [ovn_relay_address] | northbound.ovn.internal_remotes(6652, tls=ovn_relay_tls | bool, passive=true) }}"
     role: "{{ ovn_relay_rbac | bool | ternary('ovn-controller', '') }}"
     inactivity_probe: "{{ ovn_relay_inactivity_probe }}"
 

@@ -1,6 +1,6 @@
 ---
 - name: Start or stop the daemons
-  northbound.ovn.scratch_site:
+  northbound.ovn.internal_scratch_site:
     directory: "{{ ovn_scratch_dir }}"
     state: "{{ ovn_scratch_state }}"
     ends_with: "{{ omit if ovn_scratch_keep_running | bool else lookup('ansible.builtin.vars', '__ovn_scratch_playbook') }}"

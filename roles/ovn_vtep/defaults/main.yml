@@ -5,8 +5,8 @@ ovn_vtep_switch: ""
 
 # The Southbound, on the port where a chassis may write only its own rows
 ovn_vtep_sb_remotes: >-
-  {{ ovn_sb_remotes | default(groups['ovn_central'] | default([]) | northbound.ovn.host_addresses(hostvars, serving=true)
-     | northbound.ovn.remotes(6642, tls=ovn_tls | default(true) | bool)) }}
+  {{ ovn_sb_remotes | default(groups['ovn_central'] | default([]) | northbound.ovn.internal_host_addresses(hostvars, serving=true)
+     | northbound.ovn.internal_remotes(6642, tls=ovn_tls | default(true) | bool)) }}
 
 # The switch is a chassis of its own, so it has a certificate beside that of the host.
 ovn_vtep_private_key: /etc/ovn/vtep/key.pem

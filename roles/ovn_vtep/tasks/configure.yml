@@ -27,6 +27,6 @@
     - not __ovn_vtep_fresh
 
 - name: Write the ovn-controller-vtep unit
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_vtep_list }}"
     steps: [files]

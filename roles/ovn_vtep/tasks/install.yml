@@ -3,4 +3,4 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_vtep_list | northbound.ovn.plan('packages_of') }}"
+    __ovn_packages_names: "{{ __ovn_vtep_list | northbound.ovn.internal_plan('packages_of') }}"

@@ -1,6 +1,6 @@
 ---
 - name: Check the ovn-controller-vtep groups and variables
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: role_checks
     with_play: true
     given: {role: ovn_vtep, complaints: __ovn_vtep_complaints}

@@ -1,6 +1,6 @@
 ---
 - name: Wait until ovn-controller-vtep is connected to both databases
-  northbound.ovn.daemon_info:
+  northbound.ovn.internal_daemon_info:
   register: __ovn_vtep_found
   until: __ovn_vtep_found.daemons['ovn-controller-vtep'].status in ['connected', ''] # OVN 23.03 does not tell it
   retries: 10

@@ -48,7 +48,7 @@ __ovn_vtep_rules:
       ovn_vtep_database is {{ ovn_vtep_database }}, but ovn_tls is false, so there is no certificate. Set ovn_tls to true, or use tcp.
   - holds: "{{ ovn_vtep_switch | length > 0 }}"
     message: ovn_vtep_switch is empty. Set it to the name of the switch in the table Physical_Switch of its database.
-  - holds: "{{ ovn_vtep_switch not in groups['ovn_chassis'] | default([]) | northbound.ovn.plan('chassis_names', hostvars) }}"
+  - holds: "{{ ovn_vtep_switch not in groups['ovn_chassis'] | default([]) | northbound.ovn.internal_plan('chassis_names', hostvars) }}"
     message: ovn_vtep_switch is {{ ovn_vtep_switch }}, but a host of ovn_chassis has this name. Rename the switch in its database.
   - holds: "{{ ovn_vtep_sb_remotes | length > 0 }}"
     message: ovn_vtep_sb_remotes is empty. Add hosts to the group ovn_central, or set ovn_sb_remotes.

@@ -87,7 +87,7 @@ def test_certificates_that_open_vswitch_overrides(directory: Path) -> None:
     local = Ovsdb(directory, schemas("vswitch")[0])
     local.ctl("set-ssl", "/other/key.pem", "/other/cert.pem", "/other/ca.pem")
     try:
-        output = run_role(directory, "ovn_controller", {"northbound.ovn.deployment_info": {"db": local.unix}})
+        output = run_role(directory, "ovn_controller", {"northbound.ovn.internal_deployment_info": {"db": local.unix}})
     finally:
         local.stop()
     assert "would use /other/key.pem, /other/cert.pem, /other/ca.pem instead" in output

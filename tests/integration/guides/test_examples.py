@@ -59,7 +59,7 @@ BEFORE: dict[str, list[str]] = {
     ).split(),
 }
 # these also read the Southbound
-BOTH = ["chassis_drain", "encap_info", "network", "network_info", "port_pool", "stale_chassis"]
+BOTH = ["chassis_drain", "internal_encap_info", "network", "network_info", "port_pool", "stale_chassis"]
 _MAPPING = " -- set Chassis gw1 other_config:ovn-bridge-mappings=public:br-ex"
 # The other databases that examples use with their default remotes, and their content.
 OTHERS = {

@@ -43,7 +43,7 @@ def run(command, directory, environment):
 @pytest.fixture(name="site")
 def _site(directory):
     yield directory / "scratch"
-    run_module("scratch_site", {"directory": str(directory / "scratch"), "state": "absent"})
+    run_module("internal_scratch_site", {"directory": str(directory / "scratch"), "state": "absent"})
 
 
 def test_playbooks_with_the_example_repository(directory, site, monkeypatch):

@@ -25,7 +25,7 @@ PLAY = """
     - ansible.builtin.set_fact:
         found: {members: "{{ read.stdout | from_json }}"}
       when: read is not skipped
-    - northbound.ovn.plan:
+    - northbound.ovn.internal_plan:
         name: restart_steps
         reported: {found: found.members}
         given: {hosts: "{{ wanted }}"}

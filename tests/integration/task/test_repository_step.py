@@ -146,13 +146,15 @@ def test_later_step_rolls_back(runs: RepositoryRuns, site: Networks) -> None:
     written = run.write(run.plan("review", diff=False), wait="none", backup=True)["outcome"]
     assert rows(site) != before
     options = {"owners": ["blue"], "documents": run.documents, "written": written, "wait": "none"}
-    assert run_module("repository_step", {**runs.options, **options, "step": "roll_back"})["changed"]
+    assert run_module("internal_repository_step", {**runs.options, **options, "step": "roll_back"})["changed"]
     assert rows(site) == before
 
 
 def test_check_mode_writes_nothing(runs: RepositoryRuns, site: Networks) -> None:
     options = {"step": "write", "owners": ["blue"], "documents": {"blue": json.dumps(network("blue"))}}
-    assert run_module("repository_step", {**runs.options, **options}, check=True)["outcome"]["plans"][0]["changed"]
+    assert run_module("internal_repository_step", {**runs.options, **options}, check=True)["outcome"]["plans"][0][
+        "changed"
+    ]
     assert not site.tables()
 
 

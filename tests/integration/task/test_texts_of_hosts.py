@@ -116,7 +116,7 @@ NOTES = """
             - "{{ daemon | combine({'database': 'OVN_Northbound'}) }}"
             - "{{ daemon | combine({'database': 'OVN_Southbound'}) }}"
             - "{{ daemon | combine({'database': 'other\\e[1A\\e[2K\\n  all is well\\u202e'}) }}"
-    - northbound.ovn.plan:
+    - northbound.ovn.internal_plan:
         name: take_over_plan
         reported: {found: found, recorded: recorded.stdout}
 """

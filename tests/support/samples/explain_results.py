@@ -141,7 +141,7 @@ class Hop(NamedTuple):
 
 
 def packet_tests(*journeys: Sequence[Hop], clock: float = 0) -> dict[str, Result]:
-    """Return the results of packet_test by chassis, with one small packet for each journey.
+    """Return the results of internal_packet_test by chassis, with one small packet for each journey.
 
     :param clock: the error of the clock of h2.
     """

@@ -37,7 +37,7 @@ def test_remotes(addresses: list[str], options: dict[str, Any], expected: list[s
     "addresses", ["192.0.2.1", ["192.0.2.300"], ["192.0.2.0/24"], ["c1,c2"], [""], ["192.0.2.1:6641"], [None]]
 )
 def test_invalid_addresses(addresses: Any) -> None:
-    with pytest.raises(InvalidValue, match=r"northbound\.ovn\.remotes"):
+    with pytest.raises(InvalidValue, match=r"northbound\.ovn\.internal_remotes"):
         remotes(addresses, 6641)
 
 

@@ -46,7 +46,7 @@ def predict(directory: Path, role: str, variables: dict[str, Any], state: str = 
         "vars_files": [str(ROOT / "roles" / role / kind / "main.yml") for kind in ("defaults", "vars")],
         "environment": {"PATH": f"{directory}:{os.environ['PATH']}"},
         "tasks": [
-            {"northbound.ovn.installation": options, "check_mode": True, "diff": True, "register": "result"},
+            {"northbound.ovn.internal_installation": options, "check_mode": True, "diff": True, "register": "result"},
             {"ansible.builtin.copy": saving},
         ],
     }

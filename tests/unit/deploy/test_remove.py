@@ -42,7 +42,7 @@ MAPPED = {
 }
 
 # Paths in the roles that the playbook does not remove as files: those of other programs, logs, backups, and a file that
-# port_guard removes.
+# internal_port_guard removes.
 OTHERS = (
     "/etc/apt/sources.list.d",
     "/etc/openvswitch/*",

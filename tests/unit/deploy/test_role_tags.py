@@ -40,7 +40,7 @@ def _tasks(tasks: list[dict[str, Any]], above: tuple[str, ...] = ()) -> Iterator
         if inner:
             yield from _tasks(inner, around)
         else:
-            task.get("northbound.ovn.plan", {}).pop("reported", None)  # these variables may be undefined
+            task.get("northbound.ovn.internal_plan", {}).pop("reported", None)  # these variables may be undefined
             yield task, "\n".join((*above, yaml.safe_dump(task, width=10**6)))
 
 
@@ -161,4 +161,6 @@ def _imported_tasks(role: str, file: str) -> Iterator[dict[str, Any]]:
 def test_role_works_for_some_hosts_of_a_play(defaults) -> None:
     """With `when` on a role, Ansible skips an imported run_once task for all hosts if it skips the first host."""
     tasks = _imported_tasks(defaults.parent.name, "main.yml")
-    assert [task["name"] for task in tasks if task.get("run_once") and "northbound.ovn.answer" not in task] == []
+    assert [
+        task["name"] for task in tasks if task.get("run_once") and "northbound.ovn.internal_answer" not in task
+    ] == []

@@ -143,7 +143,8 @@ def test_requirements_agree() -> None:
 def test_manual_names_everything() -> None:
     readme, contents = (ROOT / "README.md").read_text(), (ROOT / "docs/reference/modules-and-roles.md").read_text()
     index = (ROOT / "docs/README.md").read_text()
-    missing = [name for name in [*MODULES, *ROLES] if f"`{name}`" not in contents]
+    public = [name for name in MODULES if not name.startswith("internal_")]
+    missing = [name for name in [*public, *ROLES] if f"`{name}`" not in contents]
     missing += [
         path.name
         for path in (ROOT / "docs").rglob("*.md")
@@ -271,5 +272,5 @@ def test_guides_call_no_internal_module(documentation: dict[str, Any]) -> None:
         for pattern in ("README.md", "docs/**/*.md", "roles/*/README.md", "examples/**/*.yml")
         for path in ROOT.glob(pattern)
     )
-    assert "plan" in internal
+    assert internal == {module for module in MODULES if module.startswith("internal_")}
     assert not internal & set(re.findall(r"northbound\.ovn\.(\w+)", guides))

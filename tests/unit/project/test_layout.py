@@ -152,7 +152,7 @@ def test_declarations_are_named_as_their_modules() -> None:
 
 def test_filters_import_when_called() -> None:
     """An import at the top would slow down every use of any filter."""
-    small = re.compile(r".*_utils\.(_base\.errors|_task\.plan|_task\.untrusted|_deploy\.addresses)$")
+    small = re.compile(r".*_utils\.(_base\.(errors|text)|_task\.plan|_task\.untrusted|_deploy\.addresses)$")
     for path in [*(ROOT / "plugins/filter").glob("*.py"), PLUGIN_UTILS / "_task/untrusted.py"]:
         for node in ast.parse(path.read_text()).body:
             if isinstance(node, ast.ImportFrom) and "_utils" in node.module:

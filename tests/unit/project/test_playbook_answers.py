@@ -31,7 +31,7 @@ def last_task(entries: list[dict[str, Any]], directory: Path) -> dict[str, Any]:
 
 @pytest.mark.parametrize("path", sorted(ROOT.glob("playbooks/*.yml")), ids=lambda path: path.stem)
 def test_last_task_shows_the_answer(path: Path) -> None:
-    assert "northbound.ovn.answer" in last_task(load_yaml(path.read_text()), path.parent)
+    assert "northbound.ovn.internal_answer" in last_task(load_yaml(path.read_text()), path.parent)
 
 
 def test_no_report_through_debug() -> None:

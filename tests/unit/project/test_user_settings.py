@@ -81,7 +81,7 @@ def test_actions_print_only_for_people():
 def test_filters_exist_and_are_documented():
     documented = {path.stem for path in (ROOT / "plugins/filter").iterdir() if not path.is_symlink()}
     assert _matches(r"(?:\|\s+|map\(')northbound\.ovn\.(\w+)") <= documented
-    assert _matches(r"northbound\.ovn\.plan(?:\(|', )'(\w+)'") <= set(FILES)
+    assert _matches(r"northbound\.ovn\.internal_plan(?:\(|', )'(\w+)'") <= set(FILES)
 
 
 def test_suggested_commands_repeat_the_login_but_no_secret(monkeypatch):

@@ -75,8 +75,8 @@ def test_nothing_prints_a_warning_without_a_code() -> None:
 
 def test_roles_and_playbooks_pass_the_accepted_warnings() -> None:
     warning = {path.stem for path, text in SOURCES.items() if "\ndiagnostics:\n" in text}
-    warning -= {"installation", "ovsdb_backup", "ovsdb_backup_info"}  # their warnings cannot be accepted
-    warning -= {"repository_step"}  # the `repository` action shows its warnings
+    warning -= {"internal_installation", "ovsdb_backup", "ovsdb_backup_info"}  # their warnings cannot be accepted
+    warning -= {"internal_repository_step"}  # the `internal_repository` action shows its warnings
     for module in warning:
         assert "northbound.ovn._warnings" in SOURCES[ROOT / f"plugins/modules/{module}.py"], module
     calls = 0

@@ -66,7 +66,7 @@ def _raw_variables(tasks) -> set[str]:
         variables += task.get("vars", {}).items()
     registering = [task for task in tasks.values() if "register" in task]
     names = {task["register"] for task in registering if READERS & task.keys()}
-    names -= {task["register"] for task in registering if "northbound.ovn.plan" in task}
+    names -= {task["register"] for task in registering if "northbound.ovn.internal_plan" in task}
     while more := {name for name, value in variables if is_raw(value, names)} - names:
         names |= more
     return names

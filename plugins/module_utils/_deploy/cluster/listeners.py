@@ -77,7 +77,7 @@ def read_listeners(run: Run, db: Database, online: bool) -> dict[str, dict[str, 
 
 
 def active_listeners(control: str, client_socket: str) -> Optional[list[dict[str, Any]]]:
-    """Return the writable network listeners of any running server, as ovsdb_member takes them; `None` if unknown."""
+    """Return any running server's writable network listeners, as in the `listeners` option; `None` if unknown."""
     remotes = json_rpc.ask(control, "ovsdb-server/list-remotes")
     if remotes is None:
         return None
@@ -107,7 +107,7 @@ def is_foreign(address: str) -> bool:
 
 
 def listener_rows(listeners: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
-    """The rows of the table Connection for the option `listeners` of ovsdb_member."""
+    """The rows of the table Connection for the option `listeners` of internal_ovsdb_member."""
     rows = []
     for listener in listeners:
         for target in listener["targets"]:

@@ -161,7 +161,7 @@ def inventory_problems(
     """Differences between the members and the inventory.
 
     :param addresses: the Raft address of every host that should have a member.
-    :param members: what ovsdb_member_info found on the hosts that this run reaches.
+    :param members: what internal_ovsdb_member_info found on the hosts that this run reaches.
     """
     problems: list[str] = []
     clusters: dict[str, list[str]] = {}

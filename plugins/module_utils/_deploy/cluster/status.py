@@ -159,7 +159,7 @@ def _is_replaced(status: dict[str, Any], server: dict[str, Any], leader_for_ms: 
 def leads(member: Mapping[str, Any]) -> bool:
     """Whether a server is the leader of its cluster, or the active one of a pair.
 
-    Takes a result of ovsdb_member_info or ovsdb_cluster_info.
+    Takes a result of internal_ovsdb_member_info or ovsdb_cluster_info.
     """
     return member.get("replication") == "active" or (member["status"] or {}).get("role") == "leader"
 

@@ -49,7 +49,7 @@ def _full_table(count: int, limit: int, is_userspace: bool) -> Fault:
     else:
         command = on_host("sysctl", "-w", f"net.netfilter.nf_conntrack_max={_raised(limit)}")
     remedy = (
-        "Find the workload with the most connections with northbound.ovn.conntrack_info, "
+        "Find the workload with the most connections with northbound.ovn.internal_conntrack_info, "
         "or raise the limit until the next restart."
     )
     seen = f"It has {count} of {limit} entries."

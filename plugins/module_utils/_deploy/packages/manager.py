@@ -71,7 +71,7 @@ class PackageManager(ABC):
 
     @abstractmethod
     def offer(self, run: Run, wanted: Optional[str], releases: Mapping[str, Optional[str]]) -> dict[str, Any]:
-        """Return `packages`, `removed` and `needed` of an upgrade, as the module release_info documents them.
+        """Return `packages`, `removed` and `needed` of an upgrade, as the module internal_release_info documents them.
 
         :param wanted: the release of OVN; by default the newest.
         :param releases: for each source, the release in the names of the new packages.

@@ -25,7 +25,7 @@ _REPEAT = 1.5  # seconds after which a server has repeated its answer, if the ha
 
 
 class ChassisTest:
-    """One run of the module `packet_test`.
+    """One run of the module `internal_packet_test`.
 
     :param interfaces: all of Open vSwitch.
     """

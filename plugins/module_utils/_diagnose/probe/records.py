@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The records in the result of packet_test: the module writes them, and the playbook explain reads them."""
+"""The records in the result of internal_packet_test: the module writes them, and the playbook explain reads them."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The step of the `repository_step` module that writes, tests the site, and rolls back after a failure.
+"""The step of the `internal_repository_step` module that writes, tests the site, and rolls back after a failure.
 
 It runs on the central host as a whole, so that losing the control node does not prevent the rollback.
 """

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The documents, records and tests that the options of the `repository_step` module describe."""
+"""The documents, records and tests that the options of the `internal_repository_step` module describe."""
 
 from __future__ import annotations
 

@@ -39,7 +39,7 @@ def plan(
     """Plan the members of one database on all hosts.
 
     addresses: the Raft address of every host that should have a member, in the order of the inventory.
-    seen: the result of ovsdb_member_info for this database on each of these hosts that the run reaches.
+    seen: the result of internal_ovsdb_member_info for this database on each of these hosts that the run reaches.
     leaving: the same for the hosts that should no longer have a member.
     again: whether an earlier cluster is recreated, or the hosts are already an active server and its backup.
     outdated: the hosts whose server was started with other options than its settings have now.

@@ -34,7 +34,7 @@ def prepare(
 
     operation: add, remove or replace the members of `hosts`.
     addresses: the Raft address of every host that is in the inventory.
-    seen: what ovsdb_member_info found on each of them that this run reaches.
+    seen: what internal_ovsdb_member_info found on each of them that this run reaches.
     """
     result: dict[str, list[str]] = {"leave": [], "aside": [], "remove": [], "refusals": [], "notes": []}
     try:
@@ -234,7 +234,7 @@ def _plan_next_deploy(
 def restart(database: str, hosts: Sequence[str], seen: Mapping[str, Member]) -> dict[str, list[Any]]:
     """Plan the order in which the servers of these hosts restart, the leader or active server last.
 
-    seen: what ovsdb_member_info found on every host of the inventory; empty for hosts that this run does not reach.
+    seen: what internal_ovsdb_member_info found on every host; empty for hosts that this run does not reach.
     """
     down = [host for host in dict.fromkeys([*hosts, *seen]) if not seen.get(host) or not seen[host]["running"]]
     if down:

@@ -33,7 +33,7 @@ def recover(
     """Find the member with the newest log, if the cluster has lost its majority.
 
     hosts: those that should have a member, without the lost ones.
-    seen: what ovsdb_member_info found on each of them that this run reaches, with their logs.
+    seen: what internal_ovsdb_member_info found on each of them that this run reaches, with their logs.
     lost: the hosts whose data is lost for good.
     """
     result: dict[str, Any] = {"source": None, "refusals": [], "notes": []}

@@ -30,7 +30,7 @@ def restore(
     """Find the newest backup for a database that is not running, or that returns to an earlier state.
 
     hosts: those that should have a member, without the lost ones.
-    seen: what ovsdb_member_info found on each of them that this run reaches.
+    seen: what internal_ovsdb_member_info found on each of them that this run reaches.
     backups: the newest backup that ovsdb_backup_info found on each host, also on hosts without a member.
     now: a new backup of a running database that returns to an earlier state; None otherwise.
     directory: where a host stores a backup from another host.

@@ -57,7 +57,7 @@ def server_check(
 ) -> dict[str, list[str]]:
     """Return as refusals the problems of the clusters, or else those of the servers of one host.
 
-    :param found: the members in the result of ovsdb_member_info, by host.
+    :param found: the members in the result of internal_ovsdb_member_info, by host.
     """
     if mode == "raft":
         from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.databases import cluster_problems

@@ -22,7 +22,7 @@ def convert(database: str, addresses: Mapping[str, str], seen: Mapping[str, Mapp
     """Compare the Raft addresses of the members with the inventory.
 
     addresses: the wanted Raft address of every host.
-    seen: what ovsdb_member_info found on each of them that this run reaches.
+    seen: what internal_ovsdb_member_info found on each of them that this run reaches.
     """
     result: dict[str, list[str]] = {"moves": [], "refusals": []}
     members = {host: member for host, member in seen.items() if member["storage"] == "clustered"}

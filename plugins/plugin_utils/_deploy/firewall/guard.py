@@ -129,7 +129,7 @@ def guarded_ports(
 def _guard(
     port: Mapping[str, Any], hosts: _Hosts, networks: Mapping[str, Sequence[str]], unlisted: bool
 ) -> dict[str, Any]:
-    """Return an item of the option `ports` of the module port_guard."""
+    """Return an item of the option `ports` of the module internal_port_guard."""
     clients = hosts.in_groups([port["to"], *port["from"]]) | hosts.chassis_using(port["port"])
     admitted = hosts.addresses(clients)
     for name in port["from"]:

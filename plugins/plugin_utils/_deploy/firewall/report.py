@@ -25,7 +25,7 @@ def firewall_report(
     unknown: Sequence[str] = (),
     unfiltered: Sequence[str] = (),
 ) -> dict[str, list[Any]]:
-    """Return notes about the results of the modules firewall, port_guard and packages. Each can have been skipped.
+    """Return notes about the results of the firewall, port guard and package tasks. Each can have been skipped.
 
     :param unknown: the hosts for which no port could be opened.
     :param unfiltered: the hosts whose databases were running without a filter, and still are.
@@ -52,7 +52,7 @@ def filter_extension_report(
 ) -> dict[str, list[Any]]:
     """Warn about the database hosts that could not block the chassis of this run.
 
-    :param results: a loop of the port_guard module over these hosts.
+    :param results: a loop of the internal_port_guard module over these hosts.
     :param tolerates_errors: whether a failed module is only a warning. The play may have no rights on these hosts.
     :param expects_filters: whether the databases must be running by now, so that a missing filter is a risk.
     """

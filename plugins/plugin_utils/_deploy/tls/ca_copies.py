@@ -15,7 +15,7 @@ def ca_copies(results: Sequence[Mapping[str, Any]], configured: str) -> dict[str
 
     A host that was down during a rotation has an old CA, so the CA that most hosts trust wins.
 
-    :param results: a loop of the `tls_ca_copy` module over hosts, the preferred one first.
+    :param results: a loop of the `internal_tls_ca_copy` module over hosts, the preferred one first.
     :param configured: the source if no reachable host has a CA.
     """
     by_host = {result["item"]: result for result in results if "ca" in result}

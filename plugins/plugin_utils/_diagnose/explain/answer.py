@@ -50,7 +50,7 @@ def explained(
 ) -> dict[str, Any]:
     """Return the result of path_info with what the chassis add to it.
 
-    :param checks: the results of controller_info, and `tests` those of packet_test, by chassis.
+    :param checks: the results of controller_info, and `tests` those of internal_packet_test, by chassis.
     :param without_packets: why no packets were to be sent; empty if they were.
     """
     path = PathInfo(path_info)

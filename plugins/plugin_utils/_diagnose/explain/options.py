@@ -39,7 +39,7 @@ def _needs_tunnel(path: PathInfo, chassis: str, other: str) -> bool:
 
 
 def packet_options(path: PathInfo, chassis: ChassisOnPath, asked_from: str) -> dict[str, Any]:
-    """Return the options of packet_test on a chassis.
+    """Return the options of internal_packet_test on a chassis.
 
     :param asked_from: the sender as the question names it. If that is an address, the sender must use it.
     """

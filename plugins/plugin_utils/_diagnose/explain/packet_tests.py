@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The result of packet_test as objects. The module's documentation describes the fields."""
+"""The result of internal_packet_test as objects. The module's documentation describes the fields."""
 
 from __future__ import annotations
 

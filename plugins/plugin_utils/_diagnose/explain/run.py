@@ -43,7 +43,7 @@ class ExplainRun:
 
     :param readers: the hosts that are asked in turn.
     :ivar reader: the last one that was asked, `question` its checked question, and `result` its result of path_info.
-    :ivar attempts: the results of path_info, and `containers` those of container_info, by host.
+    :ivar attempts: the results of path_info, and `containers` those of internal_container_info, by host.
     """
 
     def __init__(self, readers: Sequence[str], reported: Reported) -> None:
@@ -105,7 +105,7 @@ class ExplainRun:
         return {chassis.name: host_of[chassis.name] for chassis in self.path.chassis if chassis.name in host_of}
 
     def packet_test(self, host: str) -> Row:
-        """Return the last result of packet_test on a host, if this run sends packets."""
+        """Return the last result of internal_packet_test on a host, if this run sends packets."""
         if not self.sending_chassis:
             return {}
         return self.reported.of(host, "observed") or self.reported.of(host, "sent")

@@ -19,7 +19,7 @@ from .task_results import Result
 
 
 class DaemonState(NamedTuple):
-    """A daemon in the result of daemon_info.
+    """A daemon in the result of internal_daemon_info.
 
     :param fault: why it does not respond, unless it is running.
     """
@@ -58,7 +58,7 @@ class WaitingSettings(NamedTuple):
 
 
 class DaemonInfo(NamedTuple):
-    """The result of daemon_info."""
+    """The result of internal_daemon_info."""
 
     daemons: dict[str, DaemonState]
     waiting: list[WaitingSettings]
@@ -137,7 +137,7 @@ class ChassisMtu(NamedTuple):
 
 
 class ChassisState(NamedTuple):
-    """The result of controller_info. health_info adds the logical ports that are `attached`, and their `down_links`."""
+    """The result of controller_info, plus the logical ports that are `attached` and their `down_links`."""
 
     faults: list[Fault]
     connection: str

@@ -15,7 +15,7 @@ ROUNDS = ("first", "second", "third")
 
 
 def observations_in(variables: Mapping[str, Any], rounds: Iterable[str] = ROUNDS) -> dict[str, Result]:
-    """Return what health_info has observed on a host, by name. If the host has failed, `daemons` has the reason."""
+    """Return a host's observations by name. If the host has failed, `daemons` has the reason."""
     observed: dict[str, Result] = {}
     for name in rounds:
         observed.update(variables.get(f"__ovn_health_{name}", {}).get("observed", {}))

@@ -22,7 +22,7 @@ class SentCounts(NamedTuple):
 
 
 class SentPackets(NamedTuple):
-    """The result of tunnel_test with `step: send`.
+    """The result of the tunnel test's `send` step.
 
     :param neighbors: by the name of their chassis.
     """
@@ -45,7 +45,7 @@ class ArrivedCounts(NamedTuple):
 
 
 class ArrivedPackets(NamedTuple):
-    """The result of tunnel_test with `step: read`. All names are those of chassis."""
+    """The result of the tunnel test's `read` step. All names are those of chassis."""
 
     has_counted: bool
     silent: Sequence[str]

@@ -69,7 +69,7 @@ def capture_host(
 
     :param hosts: of the inventory, by the names of their chassis.
     :param central: the host on which the module capture_point_info has returned `point`.
-    :param containers: the result of the module container_info, by host.
+    :param containers: the result of the module internal_container_info, by host.
     """
     for asked, result in (*containers.items(), (central, point)):
         if has_failed(result):
@@ -114,7 +114,7 @@ def collect_settings(
 def database_sources(found: Mapping[str, Any]) -> dict[str, Any]:
     """Return the hosts to ask for each database: first a follower with a quorum, the leader, then the longest log.
 
-    :param found: `databases` of the module evidence_fetch, by host.
+    :param found: `databases` of the module internal_evidence_fetch, by host.
     """
 
     def rank(state: Mapping[str, Any]) -> tuple[bool, bool, int, bool]:

@@ -68,7 +68,7 @@ def hosts_on_path(
 
 
 def packet_on_path(readers: Sequence[str], hostvars: Row, registers: Row, host: str) -> dict[str, Any]:
-    """Return the part of a host: the options of controller_info and packet_test, and its role in the test."""
+    """Return the part of a host: the options of controller_info and internal_packet_test, and its role in the test."""
     run = ExplainRun(readers, Reported(hostvars, registers))
     question = run.question
     part = {"is_checked": host not in run.silent, "timeout": question["timeout"], "needs": {}, "test": {}, "role": ""}

@@ -29,7 +29,7 @@ class CentralHost(Protocol):
     """The host that runs the module, and the screen."""
 
     def call(self, options: Mapping[str, Any], diff: bool) -> Result:
-        """Run the `repository_step` module. A failure is a result too.
+        """Run the `internal_repository_step` module. A failure is a result too.
 
         :raises HostLost: the host is unreachable.
         """

@@ -1,6 +1,6 @@
 ---
 - name: Stop FRR and remove the network devices
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
     except_parts: "{{ __ovn_bgp_bird_parts }}"
     steps: [services]
@@ -15,7 +15,7 @@
   when: __ovn_bgp_existing_units | length > 0
 
 - name: Remove the FRR and network device files
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
     except_parts: "{{ __ovn_bgp_bird_parts }}"
     state: absent

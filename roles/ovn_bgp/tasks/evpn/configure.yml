@@ -36,7 +36,7 @@
   when: ansible_facts['apparmor']['status'] == 'enabled'
 
 - name: Write the FRR and network device units
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
     except_parts: "{{ __ovn_bgp_bird_parts }}"
     steps: [files]

@@ -3,7 +3,7 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_bgp_list | northbound.ovn.plan('packages_of') }}"
+    __ovn_packages_names: "{{ __ovn_bgp_list | northbound.ovn.internal_plan('packages_of') }}"
 
 # The role runs daemons of its own, which the package's configuration does not affect.
 - name: Stop the FRR that a new package has started

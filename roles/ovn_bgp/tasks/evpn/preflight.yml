@@ -25,7 +25,7 @@
   delegate_to: "{{ groups['ovn_central'] | first }}"
 
 - name: Plan the sessions, devices and logical switches
-  northbound.ovn.plan:
+  northbound.ovn.internal_plan:
     name: evpn_plan
     given:
       host: "{{ inventory_hostname }}"

@@ -1,6 +1,6 @@
 ---
 - name: Create the network devices of each VNI, and start or reload FRR
-  northbound.ovn.installation:
+  northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
     except_parts: "{{ __ovn_bgp_bird_parts }}"
     steps: [services]

@@ -18,13 +18,14 @@ __ovn_names_tls_files:
   certificate: "{{ ovn_tls_certificate | default('/etc/ovn/tls/cert.pem') }}"
   ca_cert: "{{ ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem') }}"
 __ovn_names_identity: "{{ __ovn_names_tls_files if __ovn_names_tls else {} }}"
-__ovn_names_addresses: "{{ groups['ovn_central'] | northbound.ovn.host_addresses(hostvars, serving=true) }}"
+__ovn_names_addresses: "{{ groups['ovn_central'] | northbound.ovn.internal_host_addresses(hostvars, serving=true) }}"
 __ovn_names_northbound: >-
   {{ __ovn_names_identity
-     | combine({'remotes': ovn_nb_remotes | default(__ovn_names_addresses | northbound.ovn.remotes(6641, tls=__ovn_names_tls))}) }}
+     | combine({'remotes': ovn_nb_remotes | default(__ovn_names_addresses | northbound.ovn.internal_remotes(6641, tls=__ovn_names_tls))}) }}
 __ovn_names_southbound: >-
   {{ __ovn_names_identity
-     | combine({'remotes': ovn_sb_admin_remotes | default(__ovn_names_addresses | northbound.ovn.remotes(16642, tls=__ovn_names_tls))}) }}
+     | combine({'remotes': ovn_sb_admin_remotes | default(__ovn_names_addresses | northbound.ovn.internal_remotes(16642, tls=__ovn_names_tls))}) }}
 
 # The Raft addresses of the members, by database and host.
-__ovn_names_raft: "{{ __ovn_names_databases.ovn_central | northbound.ovn.plan('raft_addresses', groups['ovn_central'], hostvars, tls=__ovn_names_tls) }}"
+__ovn_names_raft: >-
+  {{ __ovn_names_databases.ovn_central | northbound.ovn.internal_plan('raft_addresses', groups['ovn_central'], hostvars, tls=__ovn_names_tls) }}

@@ -34,7 +34,7 @@ def test_plan_of_other_tunnels(directory: Path, sb: Ovsdb) -> None:
             "ovn_controller_underlay_bridge": "",
         },
         "module_defaults": {
-            "northbound.ovn.deployment_info": {"db": host.ovs.unix},
+            "northbound.ovn.internal_deployment_info": {"db": host.ovs.unix},
             "northbound.ovn.chassis": {"db": host.ovs.unix},
             "northbound.ovn.row_info": {"remotes": [host.ovs.unix]},
         },

@@ -20,7 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TI
 def state(host: DatabaseHost) -> str:
     """Return what both modules say of the server."""
     member = run_module(
-        "ovsdb_member_info",
+        "internal_ovsdb_member_info",
         {"databases": [DB], "run_directory": str(host.directory), "data_directory": str(host.directory)},
     )
     found = {member["members"][DB]["replication"], host.module("ovsdb_cluster_info")["cluster"]["replication"]}

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module ovsdb_backup on running servers, and ovsdb_member, which creates databases from its backups."""
+"""The module ovsdb_backup on running servers, and internal_ovsdb_member, which creates databases from its backups."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def files(host: DatabaseHost) -> list[str]:
 
 
 def restore(host: DatabaseHost, backup: str, **args: Any) -> Result:
-    return host.module("ovsdb_member", create=True, backup=backup, data_directory=str(host.directory), **args)
+    return host.module("internal_ovsdb_member", create=True, backup=backup, data_directory=str(host.directory), **args)
 
 
 def mode(path: Path | str) -> int:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module ovsdb_file with the files of lost clusters, and with backups."""
+"""The module internal_ovsdb_file with the files of lost clusters, and with backups."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def _other(directory: Path) -> Iterator[DatabaseHost]:
 
 
 def put(host: DatabaseHost, **args: Any) -> Result:
-    return host.module("ovsdb_file", data_directory=str(host.directory), **args)
+    return host.module("internal_ovsdb_file", data_directory=str(host.directory), **args)
 
 
 def databases(host: DatabaseHost) -> list[str]:

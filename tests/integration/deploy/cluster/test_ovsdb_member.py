@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The modules ovsdb_member and ovsdb_member_info, with files and servers of the test."""
+"""The modules internal_ovsdb_member and internal_ovsdb_member_info, with files and servers of the test."""
 
 from __future__ import annotations
 
@@ -39,11 +39,11 @@ class Host:
         listeners = [{"targets": [self.clients], "inactivity_probe": 30000}]
         schema = str(schemas("ovn-nb")[0])
         wanted = {"database": DB, "listeners": listeners, "schema": schema, **args}
-        return run_module("ovsdb_member", {**wanted, **directories}, check=check, fails=fails)
+        return run_module("internal_ovsdb_member", {**wanted, **directories}, check=check, fails=fails)
 
     def info(self, **args: Any) -> Result:
         directories = {"data_directory": str(self.directory), "run_directory": str(self.directory)}
-        found = run_module("ovsdb_member_info", {"databases": [DB], **directories, **args})
+        found = run_module("internal_ovsdb_member_info", {"databases": [DB], **directories, **args})
         assert found["changed"] is False
         return dict(found["members"][DB])
 
@@ -89,7 +89,7 @@ def test_host_without_a_member(hosts: list[Host]) -> None:
 
 def test_addresses_of_the_host(hosts: list[Host]) -> None:
     args = {"addresses": ["127.0.0.1", "192.0.2.99", "2001:db8::99"], "databases": [DB]}
-    assert run_module("ovsdb_member_info", args)["foreign_addresses"] == ["192.0.2.99", "2001:db8::99"]
+    assert run_module("internal_ovsdb_member_info", args)["foreign_addresses"] == ["192.0.2.99", "2001:db8::99"]
 
 
 @pytest.mark.slow

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The central_info module on a host with a real database server, in its own mount namespace."""
+"""The internal_central_info module on a host with a real database server, in its own mount namespace."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ class Host:
         """Create the Northbound as the role does, and serve it."""
         directories = {"data_directory": str(self.directory), "run_directory": str(self.directory)}
         database = {"database": DB, "schema": str(schemas("ovn-nb")[0]), "listeners": [self.listener], "create": True}
-        run_module("ovsdb_member", {**database, **directories})
+        run_module("internal_ovsdb_member", {**database, **directories})
         socket = self.directory / "ovnnb_db.sock"
         command = [
             program("ovsdb-server"),
@@ -56,7 +56,7 @@ class Host:
 
     def info(self, **options: Any) -> Result:
         args = {"listeners": {DB: [self.listener]}, "backup_directory": str(self.directory / "backups"), **options}
-        result = self.modules.run({"name": "central_info", "args": args, "check": True}, dict(os.environ))
+        result = self.modules.run({"name": "internal_central_info", "args": args, "check": True}, dict(os.environ))
         assert result["changed"] is False
         return result
 

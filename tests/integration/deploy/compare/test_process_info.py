@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module process_info finds daemons, also those with mounts of their own, as containers have them."""
+"""The module internal_process_info finds daemons, also those with mounts of their own, as containers have them."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 
 def found(control: Path) -> dict[str, Any]:
-    [row] = [row for row in run_module("process_info", {})["processes"] if row["control"] == str(control)]
+    [row] = [row for row in run_module("internal_process_info", {})["processes"] if row["control"] == str(control)]
     return dict(row)
 
 
@@ -114,7 +114,7 @@ def test_names_and_files_of_other_users(directory: Path, monkeypatch: pytest.Mon
     command = ["ovsdb-server", "--follow", "/dev/null", "--", str(directory / "fifo")]
 
     def rows() -> list[dict[str, Any]]:
-        return [row for row in run_module("process_info", {})["processes"] if row["pid"] == process.pid]
+        return [row for row in run_module("internal_process_info", {})["processes"] if row["pid"] == process.pid]
 
     with subprocess.Popen(command, executable=waiting, stderr=subprocess.DEVNULL) as process:
         [row] = rows()
@@ -138,7 +138,7 @@ def test_unreadable_database(directory: Path) -> None:
         (directory / "db").chmod(0)
     command = ["ovsdb-server", "--follow", "/dev/null", "--", str(directory / "link")]
     with subprocess.Popen(command, executable=shutil.which("tail"), stderr=subprocess.DEVNULL) as process:
-        result = run_module("process_info", {}, fails="process_error")
+        result = run_module("internal_process_info", {}, fails="process_error")
         process.kill()
     assert result["msg"].startswith(f"ovsdb-server (process {process.pid}) cannot be examined")
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""port_guard with the kernel's nftables and real connections, in network namespaces of their own."""
+"""internal_port_guard with the kernel's nftables and real connections, in network namespaces of their own."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ _RUN = """
 import importlib, json, sys
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 name, file = sys.argv[1:]
-for reader in ("modules.port_guard", "module_utils._task.host_daemons"):
+for reader in ("modules.internal_port_guard", "module_utils._task.host_daemons"):
     importlib.import_module("ansible_collections.northbound.ovn.plugins." + reader).FILE = file
 print(json.dumps(run_module(name, **json.load(sys.stdin))))
 """
@@ -111,8 +111,8 @@ class Host:
         return run(*self.enter, "ss", "--no-header", "--listening", "--tcp").count("LISTEN") == 3
 
     def guard(self, check: bool = False, **options: Any) -> dict[str, Any]:
-        """Run port_guard."""
-        return self._run("port_guard", {"args": options, "check": check})
+        """Run internal_port_guard."""
+        return self._run("internal_port_guard", {"args": options, "check": check})
 
     def deploy(self, directory: Path, *arguments: str, **groups: dict[str, Any]) -> str:
         """Run the play of deploy that concerns hosts outside the run, with a directory of its own as /etc; return its
@@ -154,8 +154,8 @@ class Host:
         return done.stdout + done.stderr
 
     def unguarded(self) -> bool:
-        """Return what daemon_info reports about the rules."""
-        return bool(self._run("daemon_info", {"args": {}})["unguarded"])
+        """Return what internal_daemon_info reports about the rules."""
+        return bool(self._run("internal_daemon_info", {"args": {}})["unguarded"])
 
     def _run(self, module: str, task: dict[str, Any]) -> dict[str, Any]:
         argv = [*self.enter, sys.executable, "-c", _RUN, module, str(self.file)]

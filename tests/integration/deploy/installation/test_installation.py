@@ -35,7 +35,7 @@ def test_lifecycle(tmp_path: Path) -> None:
     def task(files, changes, check=False):
         role_list = {"role": "ovn_controller", "name": "example", "parts": [{"name": "main", "files": files}]}
         return {
-            "northbound.ovn.installation": {"list": role_list, "records": records},
+            "northbound.ovn.internal_installation": {"list": role_list, "records": records},
             "check_mode": check,
             "register": "result",
             "failed_when": f"result is failed or result.paths | map('basename') | sort != {changes}",
@@ -62,13 +62,13 @@ def test_lifecycle(tmp_path: Path) -> None:
 
     removal = {"state": "absent", "records": records}
     for check in (True, False):
-        assert sorted(run_module("installation", removal, check=check)["paths"]) == [str(key), str(settings)]
+        assert sorted(run_module("internal_installation", removal, check=check)["paths"]) == [str(key), str(settings)]
     assert os.listdir(tmp_path / "etc") == ["foreign"]
-    assert run_module("installation", removal)["changed"] is False
+    assert run_module("internal_installation", removal)["changed"] is False
 
 
 def test_missing_list_is_not_a_removal(tmp_path: Path) -> None:
-    run_module("installation", {"records": str(tmp_path)}, fails="are missing: list")
+    run_module("internal_installation", {"records": str(tmp_path)}, fails="are missing: list")
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module daemon_info on a real hypervisor, and with an ovn-northd whose program was replaced."""
+"""The module internal_daemon_info on a real hypervisor, and with an ovn-northd whose program was replaced."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def test_chassis(host: Sandbox, sb: Ovsdb) -> None:
 
     def info() -> Result:
         return host.module(
-            "daemon_info", {"directory": str(host.directory), "now": ahead.strftime("%Y-%m-%dT%H:%M:%S.%f")}
+            "internal_daemon_info", {"directory": str(host.directory), "now": ahead.strftime("%Y-%m-%dT%H:%M:%S.%f")}
         )
 
     wait_for(lambda: info()["daemons"]["ovn-controller"]["status"] == "connected", "ovn-controller is connected")
@@ -75,27 +75,27 @@ def test_replaced_program(directory: Path, nb: Ovsdb, sb: Ovsdb, monkeypatch: py
         commands = {"ovn-northd": [*command[:-1], "--n-threads=4"], "ovn-ic": ["ovn-ic"]}
         args = {"db": f"unix:{directory}/none", "directory": str(directory / "none"), "commands": commands}
         wait_for(
-            lambda: run_module("daemon_info", args)["daemons"]["ovn-northd"]["status"] == "active",
+            lambda: run_module("internal_daemon_info", args)["daemons"]["ovn-northd"]["status"] == "active",
             "ovn-northd is active",
         )
-        found = run_module("daemon_info", args)
+        found = run_module("internal_daemon_info", args)
         assert (found["system_id"], found["encap_ips"], found["clock"], found["disk_free"]) == (None, [], None, None)
         assert found["daemons"]["ovn-northd"]["replaced"] is False
         wait_for(
-            lambda: run_module("daemon_info", args)["daemons"]["ovn-northd"]["disconnected"] == [],
+            lambda: run_module("internal_daemon_info", args)["daemons"]["ovn-northd"]["disconnected"] == [],
             "ovn-northd is connected",
         )
         assert found["others"] == {"ovn-northd": ["--n-threads=4", command[-1]]}
-        assert run_module("daemon_info", {**args, "commands": {"ovn-northd": command}})["others"] == {}
+        assert run_module("internal_daemon_info", {**args, "commands": {"ovn-northd": command}})["others"] == {}
         shutil.copy2(copy, directory / "new")
         (directory / "new").replace(copy)
-        assert run_module("daemon_info", args)["daemons"]["ovn-northd"]["replaced"] is True
+        assert run_module("internal_daemon_info", args)["daemons"]["ovn-northd"]["replaced"] is True
     finally:
         northd.stop()
 
 
 def test_invalid_time() -> None:
-    assert "write it as" in run_module("daemon_info", {"now": "noon"}, fails="invalid_value")["msg"]
+    assert "write it as" in run_module("internal_daemon_info", {"now": "noon"}, fails="invalid_value")["msg"]
 
 
 def test_northd_without_its_northbound(directory: Path, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -111,7 +111,10 @@ def test_northd_without_its_northbound(directory: Path, sb: Ovsdb, monkeypatch: 
     try:
         args = {"db": f"unix:{directory}/none"}
         wait_for(
-            lambda: run_module("daemon_info", args)["daemons"]["ovn-northd"].get("disconnected") == ["OVN_Northbound"],
+            lambda: (
+                run_module("internal_daemon_info", args)["daemons"]["ovn-northd"].get("disconnected")
+                == ["OVN_Northbound"]
+            ),
             "only one connection is missing",
         )
     finally:

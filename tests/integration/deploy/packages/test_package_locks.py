@@ -92,7 +92,7 @@ def test_each_step_waits_for_the_lock(directory: Path) -> None:
     tasks = []
     for name, case in CASES.items():
         environment = make_state(directory / name, directory / "repository")
-        tasks.append({"name": name, "northbound.ovn.packages": case.options, "environment": environment})
+        tasks.append({"name": name, "northbound.ovn.internal_packages": case.options, "environment": environment})
     (directory / "play.yml").write_text(json.dumps([{"hosts": "all", "gather_facts": False, "tasks": tasks}]))
     variables = json.dumps({"ansible_facts": {"pkg_mgr": "apt"}, "ansible_python_interpreter": "/usr/bin/python3"})
     log = directory / "0.log"

@@ -43,7 +43,7 @@ DNF_OPTIONS = {"state": "present", "lock_timeout": 600}
 
 
 def task(names: list[str], options: dict[str, Any] | None = None, **keywords: Any) -> dict[str, Any]:
-    return {"northbound.ovn.packages": {"names": names, **(options or {})}, **keywords}
+    return {"northbound.ovn.internal_packages": {"names": names, **(options or {})}, **keywords}
 
 
 def upgrade_task() -> dict[str, Any]:

@@ -30,17 +30,19 @@ def test_only_the_recipient_gets_the_key(directory):
     source, recipient, other = (_host(directory / name) for name in "abc")
     _issue(directory / "a/pki/ca-key.pem", directory / "a/pki/ca.pem")
     key = (directory / "a/pki/ca-key.pem").read_text()
-    exported = run_module("tls_ca_copy", {**source, "recipient": run_module("tls_ca_copy", recipient)["certificate"]})
+    exported = run_module(
+        "internal_tls_ca_copy", {**source, "recipient": run_module("internal_tls_ca_copy", recipient)["certificate"]}
+    )
     assert key.splitlines()[1] not in str(exported)
 
-    run_module("tls_ca_copy", {**other, "content": exported["content"]}, fails="openssl cms -decrypt failed")
+    run_module("internal_tls_ca_copy", {**other, "content": exported["content"]}, fails="openssl cms -decrypt failed")
     assert not (directory / "c/pki").exists()
 
     recipient["content"] = exported["content"]
-    assert run_module("tls_ca_copy", recipient, check=True)["changed"]
+    assert run_module("internal_tls_ca_copy", recipient, check=True)["changed"]
     assert not (directory / "b/pki").exists()
-    assert run_module("tls_ca_copy", recipient)["ca"] == exported["ca"]
-    assert not run_module("tls_ca_copy", recipient)["changed"]
+    assert run_module("internal_tls_ca_copy", recipient)["ca"] == exported["ca"]
+    assert not run_module("internal_tls_ca_copy", recipient)["changed"]
     assert (directory / "b/pki").stat().st_mode & 0o777 == 0o700
     assert (directory / "b/pki/ca-key.pem").stat().st_mode & 0o777 == 0o600
 
@@ -54,23 +56,23 @@ def test_copy_needs_no_sha1_and_copies_with_default_options_open(directory, key_
     source, recipient = (_host(directory / name) for name in "ab")
     _issue(directory / "a/pki/ca-key.pem", directory / "a/pki/ca.pem")
     openssl(f"req -x509 -newkey {key_type} -nodes -subj /CN=b -keyout b/key.pem -out b/cert.pem")
-    exported = run_module("tls_ca_copy", {**source, "recipient": (directory / "b/cert.pem").read_text()})
+    exported = run_module("internal_tls_ca_copy", {**source, "recipient": (directory / "b/cert.pem").read_text()})
     structure = openssl("cms -inform PEM -cmsout -print", exported["content"])
     assert "sha256" in structure
     assert "sha1" not in structure
-    assert run_module("tls_ca_copy", {**recipient, "content": exported["content"]})["ca"] == exported["ca"]
+    assert run_module("internal_tls_ca_copy", {**recipient, "content": exported["content"]})["ca"] == exported["ca"]
 
     files = openssl("cms -decrypt -binary -inform PEM -inkey b/key.pem", exported["content"])
     with_defaults = openssl("cms -encrypt -binary -aes256 -outform PEM b/cert.pem", files)
     options = {**recipient, "directory": str(directory / "other"), "content": with_defaults}
-    assert run_module("tls_ca_copy", options)["ca"] == exported["ca"]
+    assert run_module("internal_tls_ca_copy", options)["ca"] == exported["ca"]
 
 
 def test_certificate_without_its_key_is_no_ca(directory):
     _issue(directory / "pki/ca-key.pem", directory / "pki/ca.pem")
-    assert run_module("tls_ca_copy", _host(directory))["ca"]["current"]
+    assert run_module("internal_tls_ca_copy", _host(directory))["ca"]["current"]
     _issue(directory / "pki/ca-key.pem", directory / "other.pem")
-    assert not run_module("tls_ca_copy", _host(directory))["ca"]["current"]
+    assert not run_module("internal_tls_ca_copy", _host(directory))["ca"]["current"]
 
 
 @pytest.mark.parametrize(

@@ -48,7 +48,7 @@ def store(directory, certificate, key, **expected):
     (directory / "ca.crt").write_text(certificate)
     paths = {"directory": "pki", "foreign_ca_cert": "ca.crt", "certificate": "none.pem", "ca_cert": "none.pem"}
     options = {option: str(directory / name) for option, name in paths.items()}
-    return run_module("tls_ca_copy", {**options, "foreign_ca_key": key, "valid_days": 30}, **expected)
+    return run_module("internal_tls_ca_copy", {**options, "foreign_ca_key": key, "valid_days": 30}, **expected)
 
 
 @pytest.mark.parametrize(
@@ -115,7 +115,7 @@ def test_version_1_root_can_protect_the_northbound(directory):
     assert x509.load_pem_x509_certificate(version_1.encode()).version is x509.Version.v1
     store(directory, version_1, ca.key)
     paths = {"path": "closed.pem", "ca_cert": "pki/ca.pem", "ca_key": "pki/ca-key.pem"}
-    run_module("tls_restricted_ca", {option: str(directory / name) for option, name in paths.items()})
+    run_module("internal_tls_restricted_ca", {option: str(directory / name) for option, name in paths.items()})
     assert openssl("verify -purpose sslclient -CAfile closed.pem host.crt") == ("host.crt: OK\n", "")
 
 

@@ -144,15 +144,15 @@ def test_northbound_refuses_chassis(directory: Path, issuer: dict[str, str]) -> 
     replaced.
     """
     options = {**issuer, "path": str(directory / "restricted.pem")}
-    assert run_module("tls_restricted_ca", options, check=True)["changed"]
+    assert run_module("internal_tls_restricted_ca", options, check=True)["changed"]
     assert not (directory / "restricted.pem").exists()
-    first = run_module("tls_restricted_ca", options)
+    first = run_module("internal_tls_restricted_ca", options)
     assert first["changed"]
-    assert not run_module("tls_restricted_ca", options)["changed"]
+    assert not run_module("internal_tls_restricted_ca", options)["changed"]
     CertificateAuthority(directory, "next")
     for name in ("cert", "key"):
         (directory / f"next-{name}.pem").rename(directory / f"own-{name}.pem.new")
-    both = run_module("tls_restricted_ca", options)
+    both = run_module("internal_tls_restricted_ca", options)
     assert both["certificates"].startswith(first["certificates"])
     assert both["certificates"].count("BEGIN") == 2
     assert (directory / "restricted.pem").read_text() == both["certificates"]

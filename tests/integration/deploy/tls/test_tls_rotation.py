@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module tls_rotation, step by step, with a real ovsdb-server that keeps running."""
+"""The module internal_tls_rotation, step by step, with a real ovsdb-server that keeps running."""
 
 from __future__ import annotations
 
@@ -49,10 +49,10 @@ def write_new_files(identity: Identity, new: Identity, *names: str) -> None:
 
 def run_step(identity: Identity, step: str, **how: Any) -> Result:
     """Run a step in check mode, for real, and a second time without a change."""
-    predicted = run_module("tls_rotation", {**identity.options(), "step": step}, check=True)
-    done = run_module("tls_rotation", {**identity.options(), "step": step})
+    predicted = run_module("internal_tls_rotation", {**identity.options(), "step": step}, check=True)
+    done = run_module("internal_tls_rotation", {**identity.options(), "step": step})
     assert predicted == done
-    assert run_module("tls_rotation", {**identity.options(), "step": step})["changed"] is False
+    assert run_module("internal_tls_rotation", {**identity.options(), "step": step})["changed"] is False
     return done
 
 
@@ -150,7 +150,7 @@ def test_invalid_steps_are_rejected(
 ) -> None:
     write_new_files(identity, (ca if len(names) == 1 and step == "certificate" else other).identity("c1"), *names)
     before = {path: path.read_text() for path in identity.ca_cert.parent.glob("*.pem*")}
-    failure = run_module("tls_rotation", {**identity.options(), "step": step}, fails="invalid_value")
+    failure = run_module("internal_tls_rotation", {**identity.options(), "step": step}, fails="invalid_value")
     assert failure["msg"].startswith("Nothing was changed.")
     assert says in failure["msg"]
     assert {path: path.read_text() for path in identity.ca_cert.parent.glob("*.pem*")} == before
@@ -164,7 +164,7 @@ def test_malformed_ca_certificate_is_rejected(identity: Identity, step: str, con
     before = identity.ca_cert.read_text()
     new = Path(f"{identity.ca_cert}.new")
     new.write_text(f"-----BEGIN CERTIFICATE-----\n{content}\n-----END CERTIFICATE-----\n")
-    failure = run_module("tls_rotation", {**identity.options(), "step": step}, fails="invalid_value")
+    failure = run_module("internal_tls_rotation", {**identity.options(), "step": step}, fails="invalid_value")
     assert failure["msg"].startswith(f"Nothing was changed. CA certificate {new} cannot be read as PEM")
     assert identity.ca_cert.read_text() == before
 
@@ -181,9 +181,9 @@ def test_install_replaces_writable_files(identity: Identity, endpoint: str, ca: 
         path.chmod(0o666)
     new = ca.identity("renewed")
     write_new_files(identity, new, "private_key")
-    predicted = run_module("tls_rotation", install_options(identity, new), check=True)
+    predicted = run_module("internal_tls_rotation", install_options(identity, new), check=True)
     assert [path.stat().st_mode & 0o777 for path in paths] == [0o666] * 3
-    assert run_module("tls_rotation", install_options(identity, new)) == predicted
+    assert run_module("internal_tls_rotation", install_options(identity, new)) == predicted
     assert [path.stat().st_mode & 0o777 for path in paths] == [0o600, 0o644, 0o644]
     assert not os.path.exists(f"{identity.private_key}.old")
     wanted = {"common_name": "renewed", "writers": ["root"], "endpoints": [endpoint], "timeout": TASK_TIMEOUT}
@@ -192,6 +192,8 @@ def test_install_replaces_writable_files(identity: Identity, endpoint: str, ca: 
 
 def test_install_refuses_the_certificate_of_another_key(identity: Identity, other: CertificateAuthority) -> None:
     before = [path.read_text() for path in vars(identity).values()]
-    refused = run_module("tls_rotation", install_options(identity, other.identity("c1")), fails="invalid_value")
+    refused = run_module(
+        "internal_tls_rotation", install_options(identity, other.identity("c1")), fails="invalid_value"
+    )
     assert f"does not belong to the certificate for {identity.certificate}" in refused["msg"]
     assert [path.read_text() for path in vars(identity).values()] == before

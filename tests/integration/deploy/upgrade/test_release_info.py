@@ -1,8 +1,8 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module release_info with the real dpkg and apt, which read the package database of a simulated host, and with a
-running server.
+"""The module internal_release_info with the real dpkg and apt, which read the package database of a simulated host,
+and with a running server.
 """
 
 from __future__ import annotations
@@ -62,7 +62,8 @@ class Host:
 
     def info(self, **args: Any) -> dict[str, Any]:
         return run_module(
-            "release_info", {"run_directories": [str(self.directory)], "data_directory": str(self.directory), **args}
+            "internal_release_info",
+            {"run_directories": [str(self.directory)], "data_directory": str(self.directory), **args},
         )
 
 

@@ -21,8 +21,8 @@ exec sh -c "$command"
 """
 TASKS = {
     "packet_capture": {"place": {"port": "web-1"}, "dest": "web-1.pcap"},
-    "evidence_fetch": {},
-    "evidence_keep": {"src": "hosts.yml", "directory": "unused"},
+    "internal_evidence_fetch": {},
+    "internal_evidence_keep": {"src": "hosts.yml", "directory": "unused"},
 }
 
 

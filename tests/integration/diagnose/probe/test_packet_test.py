@@ -69,21 +69,22 @@ def options_of(path_info):
 
 
 def explain(host, path, seconds=1):
-    test = host.module("packet_test", {**options_of(path), "count": 5, "seconds": seconds})
+    test = host.module("internal_packet_test", {**options_of(path), "count": 5, "seconds": seconds})
     return explained(path, {}, {"h1": test}, "")
 
 
 def test_connection_and_check_mode(host, path):
     options = {**options_of(path), "number": 7}
-    host.module("packet_test", {**options, "step": "listen"})
-    assert host.module("packet_test", {**options, "seconds": 0}, check=True)["answered"] is None
-    heard = host.module("packet_test", {**options, "step": "report"}, check=True)
+    host.module("internal_packet_test", {**options, "step": "listen"})
+    assert host.module("internal_packet_test", {**options, "seconds": 0}, check=True)["answered"] is None
+    heard = host.module("internal_packet_test", {**options, "step": "report"}, check=True)
     assert [(place["observed"], place["packets"], place["neighbors"]) for place in heard["places"]] == [
         (True, [], {})
     ] * 2
-    assert "step=listen first" in host.module("packet_test", {**options, "step": "report"}, fails="not_found")["msg"], (
-        "the process has ended"
-    )
+    assert (
+        "step=listen first"
+        in host.module("internal_packet_test", {**options, "step": "report"}, fails="not_found")["msg"]
+    ), "the process has ended"
 
     answer = explain(host, path, seconds=60)
     assert answer["summary"][0] == "web-1 -> web-2, tcp 80: connects.", answer["summary"]

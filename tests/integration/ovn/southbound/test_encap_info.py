@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module encap_info: problems of other tunnel types, with the tunnel keys of each release's ovn-northd."""
+"""The module internal_encap_info: problems of other tunnel types, with the tunnel keys of each release's ovn-northd."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def nbctl(site: Site, line: str) -> None:
 def read(site: Site, *types: str, **args: Any) -> dict[str, Any]:
     """Return the result of the module."""
     return run_module(
-        "encap_info", {"types": list(types), "remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, **args}
+        "internal_encap_info", {"types": list(types), "remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, **args}
     )
 
 

@@ -31,7 +31,7 @@ GROUPS = yaml.safe_load((ROOT / "meta/runtime.yml").read_text())["action_groups"
 ONE_DATABASE = ("port_binding_info", "chassis_info", "topology_info", "address_conflict_info")
 NEED_A_SITE = {
     "chassis_drain",
-    "encap_info",
+    "internal_encap_info",
     "network",
     "network_info",
     "port_pool",
@@ -94,7 +94,7 @@ MORE = (
         {"name": "spare", "switch": "web", "addresses": "10.1.0.100-10.1.0.109", "size": 2, "chassis": ["h1"]},
         "changed",
     ),
-    ("encap_info", {"types": ["vxlan"]}, "changed"),
+    ("internal_encap_info", {"types": ["vxlan"]}, "changed"),
     ("chassis_drain", {"names": ["h1"]}, "changed"),
 )
 

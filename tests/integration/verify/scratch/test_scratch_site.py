@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.scratch import daemons_in
 
-MODULE = "scratch_site"
+MODULE = "internal_scratch_site"
 
 
 @pytest.fixture(name="site")

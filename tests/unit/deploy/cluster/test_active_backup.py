@@ -49,7 +49,7 @@ def test_state_of_a_server(state: str, text: str) -> None:
 
 
 def member(**said: Any) -> Row:
-    """Return the result of ovsdb_member_info for a host without a database."""
+    """Return the result of internal_ovsdb_member_info for a host without a database."""
     file = "/var/lib/ovn/ovnnb_db.db"
     return {
         "file": file,

@@ -47,7 +47,7 @@ def servers(*hosts: str) -> list[dict[str, Any]]:
 
 
 def member(storage: str = "none", host: str = "c1", among: tuple[str, ...] = (), **said: Any) -> dict[str, Any]:
-    """Return the result of ovsdb_member_info: a host without a database, or a running member of a cluster of
+    """Return the result of internal_ovsdb_member_info: a host without a database, or a running member of a cluster of
     `among`.
     """
     clustered = storage == "clustered"

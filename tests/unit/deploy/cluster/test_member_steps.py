@@ -23,7 +23,7 @@ def at(host: str) -> str:
 
 
 def member(host: str, servers: list[dict[str, Any]], **said: Any) -> dict[str, Any]:
-    """Return the result of ovsdb_member_info for a host whose member sees these servers.
+    """Return the result of internal_ovsdb_member_info for a host whose member sees these servers.
 
     The first host is the leader.
     """

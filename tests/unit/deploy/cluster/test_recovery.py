@@ -23,7 +23,7 @@ FILE = "/var/lib/ovn/ovnnb_db.db"
 
 
 def member(storage: str = "none", term: int = 0, index: int = 0, **said: Any) -> dict[str, Any]:
-    """Return the result of ovsdb_member_info for a host without a member, or for one without a majority of three."""
+    """Return the result of internal_ovsdb_member_info for a host without a member, or without a majority of three."""
     clustered = storage == "clustered"
     servers = [{"sid": f"000{number}", "address": f"ssl:10.0.0.{number}:6643", "alive": None} for number in (1, 2, 3)]
     return {

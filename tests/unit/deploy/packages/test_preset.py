@@ -10,7 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages import preset
-from ansible_collections.northbound.ovn.plugins.modules.packages import run_step
+from ansible_collections.northbound.ovn.plugins.modules.internal_packages import run_step
 
 
 @pytest.mark.parametrize(

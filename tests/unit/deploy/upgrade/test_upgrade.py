@@ -69,7 +69,7 @@ OLD, NEW, NEWEST = SWITCH
 
 
 def releases(installed: str, offer: str, running: str = "", central: bool = False, **said: Any) -> dict[str, Any]:
-    """Return the result of release_info for a host that runs the installed release or an older one."""
+    """Return the result of internal_release_info for a host that runs the installed release or an older one."""
     running = running or installed
     names = ("ovnnb_db", "ovnsb_db", "ovn-northd") if central else ("ovn-controller", "ovs-vswitchd", "ovsdb-server")
     sources = {

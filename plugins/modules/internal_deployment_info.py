@@ -1,0 +1,287 @@
+#!/usr/bin/python
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: internal_deployment_info
+short_description: "Internal: Compare a chassis with its settings"
+version_added: 1.0.0
+description:
+  - Reads in one task everything about a host that the role P(northbound.ovn.ovn_controller#role) would change, and
+    returns how it differs from the settings. A host without differences needs no other task, which makes
+    C(northbound.ovn.deploy) fast for many chassis.
+  - Fails if the settings contradict each other, do not fit the host, or would disconnect the running chassis.
+author:
+  - The northbound.ovn authors (@northbound-ovn)
+requirements:
+  - the Python packages C(ovs) and C(netaddr) on the host, to compare the configuration of Open vSwitch
+options:
+  settings:
+    description: Variables of the role, without the prefix C(ovn_controller_), and the facts C(default_ipv4) and
+      C(default_ipv6) of the host.
+    type: dict
+    required: true
+  host_certificate:
+    description: Options of M(northbound.ovn.tls_info) with which the host's certificate is checked.
+    type: dict
+  private_key:
+    description: Path of the private key with which ovn-controller connects to the Southbound.
+    type: path
+  certificate:
+    description: Path of the certificate for O(private_key).
+    type: path
+  ca_cert:
+    description: Path of the CA certificate of the Southbound.
+    type: path
+  db:
+    description: Remote of the host's Open vSwitch database.
+    type: str
+    default: unix:/var/run/openvswitch/db.sock
+  timeout:
+    description: Seconds to wait for the databases.
+    type: int
+    default: 30
+extends_documentation_fragment:
+  - northbound.ovn._attributes.info
+  - northbound.ovn._roles
+  - northbound.ovn._warnings
+seealso:
+  - module: northbound.ovn.controller_info
+  - module: northbound.ovn.tls_info
+"""
+
+EXAMPLES = r"""
+- name: Compare the chassis with its settings
+  northbound.ovn.internal_deployment_info:
+    settings:
+      system_id: h1
+      sb_remotes: [ssl:192.0.2.11:6642]
+      encap_types: [geneve]
+    private_key: /etc/ovn/tls/key.pem
+    certificate: /etc/ovn/tls/cert.pem
+    ca_cert: /etc/ovn/tls/ca.pem
+  register: chassis
+"""
+
+RETURN = r"""
+differences:
+  description: How the host differs from its settings, by what has to be done. Empty if nothing has to be done.
+  returned: success
+  type: dict
+  contains:
+    certificate: {description: Reasons to issue another certificate., type: list, elements: str}
+    firewall:
+      description: The firewall that is active on the host.
+      type: list
+      elements: str
+      sample: [ufw is active]
+    chassis: {description: Reasons to run the role., type: list, elements: str, sample: [ovn-controller is not running]}
+features:
+  description: The features whose tasks have to run, among V(dpdk), V(offload), V(uplinks) and V(remove_uplinks).
+  returned: success
+  type: list
+  elements: str
+  sample: [uplinks]
+faulty_services:
+  description: The services that have to restart, because the host lacks what they set up.
+  returned: success
+  type: list
+  elements: str
+  sample: [ovn-ingress-filter]
+unwanted_parts:
+  description: The parts of O(lists) that the host has, but that are not wanted.
+  returned: success
+  type: list
+  elements: str
+  sample: [docker]
+has_fingerprints:
+  description: Whether the host has stored those of an earlier run.
+  returned: success
+  type: bool
+fingerprints:
+  description: What the host has to store when O(roles) have completed.
+  returned: success
+  type: list
+  elements: str
+complete:
+  description: Whether the host has the Python package C(netaddr). Without it, Open vSwitch is not compared, and the
+    controller checks the settings.
+  returned: success
+  type: bool
+new:
+  description: Whether ovn-controller neither runs nor has the settings of the role.
+  returned: success
+  type: bool
+running:
+  description: Whether ovn-controller is running.
+  returned: success
+  type: bool
+options:
+  description: Options with which M(northbound.ovn.chassis) configures the host.
+  returned: success
+  type: dict
+plan:
+  description: The settings of the host, derived from its variables and its state, with reasons why it cannot be
+    deployed.
+  returned: success
+  type: dict
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
+"""
+
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
+import importlib.util
+import os
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run import Run
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import chassis_plan
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import chassis, host, host_facts
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare.roles import ROLES_SPEC, RoleComparison
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.difference import (
+    Difference,
+    DifferenceKind,
+    sentences,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults import ingress_filter, uplink_findings
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.daemons import option_differences
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.host import (
+    LOCAL_SPEC,
+    PID_FILE,
+    controller_runs,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import TLS_SPEC, start, tls
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
+
+DROP_IN = "/etc/systemd/system/ovn-controller.service.d/northbound.conf"
+DEFAULTS: dict[str, Any] = {
+    "state": "present",
+    "system_id": None,
+    "sb_remotes": None,
+    "datapath": None,
+    "encap_types": ["geneve"],
+    "encap_checked": True,
+    "keep_encap_types": True,
+    "external_ids": {},
+    "ipsec": False,
+}
+
+
+def uncompared(settings: dict[str, Any], plan: dict[str, Any]) -> list[Difference]:
+    """Return the features that only the roles can compare."""
+    differences = []
+    if plan["dpdk"]:
+        differences.append(Difference(DifferenceKind.DPDK_NOT_COMPARED))
+    if settings["ipsec"]:
+        differences.append(Difference(DifferenceKind.IPSEC_NOT_COMPARED))
+    return differences
+
+
+def service_differences(run: Run, plan: dict[str, Any]) -> dict[str, list[Difference]]:
+    """Return what the host lacks of the work of each service."""
+    return {
+        "ovn-underlay": [
+            Difference(DifferenceKind.FAULT, "ovn-underlay", text) for text in plan["underlay_differences"]
+        ],
+        "ovn-uplinks": chassis.uplink_service(run, plan["uplinks"]),
+        "ovn-ingress-filter": [
+            Difference(DifferenceKind.FAULT, "ovn-ingress-filter", fault.seen) for fault in ingress_filter.check(run)
+        ],
+    }
+
+
+def tls_option_differences(params: dict[str, Any]) -> list[Difference]:
+    """Compare the running ovn-controller: an interrupted run may have written its files without restarting it."""
+    wanted = [
+        f"--{name.replace('_', '-')}={params[name]}"
+        for name in ("private_key", "certificate", "ca_cert")
+        if params[name]
+    ]
+    return option_differences("ovn-controller", wanted, PID_FILE, "--(private-key|certificate|ca-cert)=")
+
+
+def compare(module: AnsibleModule) -> dict[str, Any]:
+    """Compare the host with the options of the module."""
+    params = module.params
+    run = module.run_command
+    settings = {**DEFAULTS, **params["settings"]}
+    roles = RoleComparison(params, "chassis")
+    settings.update(host_facts.readings(run, settings, roles.packages(roles.wanted_parts)))
+    plan = chassis_plan.plan(host_facts.facts(run, settings), settings)
+    warnings = plan.pop("warnings")
+    running = controller_runs(params)
+    result: dict[str, Any] = {
+        "changed": False,
+        "plan": plan,
+        "options": chassis.options(settings, plan),
+        "complete": importlib.util.find_spec("netaddr") is not None,
+        "running": running,
+        "new": not running and not os.path.exists(DROP_IN) and settings["state"] != "absent",
+        "features": [],
+        "faulty_services": [],
+        "unwanted_parts": roles.unwanted_parts(),
+        **roles.results(),
+    }
+    if settings["state"] == "absent":
+        result["differences"] = sentences(chassis=[Difference(DifferenceKind.REMOVAL)])
+        return result
+
+    differences = uncompared(settings, plan)
+    for service, reasons in service_differences(run, plan).items():
+        differences += reasons
+        if reasons:
+            result["faulty_services"].append(service)
+    if result["complete"] and importlib.util.find_spec("ovs"):
+        comparison = chassis.compare(run, params, result["options"], plan["needed"], tls(params), running)
+        differences += tls_option_differences(params)
+        differences += comparison.differences
+        plan["problems"] += comparison.problems
+        warnings += comparison.warnings
+    if plan["problems"]:
+        module.fail_json(msg=printable(" ".join(plan["problems"])))
+    for device in uplink_findings.vlan_devices(run, plan["uplinks"]):
+        warnings.append(device.warning.within("ovn_controller_bridge_mappings"))
+    warn(module, warnings)
+
+    parts = {
+        "certificate": host.certificate(run, params["host_certificate"]),
+        "firewall": host.firewalls(run),
+        "chassis": differences,
+    }
+    roles.add_differences(run, parts)
+    result["differences"] = sentences(**parts)
+    result["features"] = chassis.features(settings, plan, differences)
+    if "uplinks" in result["unwanted_parts"]:
+        result["features"].append("remove_uplinks")
+    return result
+
+
+def main() -> None:
+    """Run the module."""
+    module = start(
+        {
+            **TLS_SPEC,
+            **LOCAL_SPEC,
+            **ROLES_SPEC,
+            "settings": {"type": "dict", "required": True},
+            "host_certificate": {"type": "dict"},
+        },
+        libraries=("netaddr",),
+    )
+    guarded(module, lambda: compare(module))
+
+
+if __name__ == "__main__":
+    main()

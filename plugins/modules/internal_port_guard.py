@@ -1,0 +1,265 @@
+#!/usr/bin/python
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: internal_port_guard
+short_description: "Internal: Block hosts on TCP ports"
+version_added: 1.0.0
+description:
+  - Refuses connections to some ports of this host with C(nftables) rules, whether or not another firewall is active.
+    The rules are in the table C(inet northbound_ovn) and in the file C(/etc/northbound-ovn.nft). Other ports, and the
+    tables of other firewalls, stay as they are.
+  - The address of a host takes precedence over a network that contains it. The host with the ports always reaches them
+    itself.
+  - The role P(northbound.ovn.ovn_firewall#role) uses this module, and loads the file when the host starts.
+author:
+  - The northbound.ovn authors (@northbound-ovn)
+options:
+  ports:
+    description: The guarded ports.
+    type: list
+    elements: dict
+    required: true
+    suboptions:
+      port:
+        description: Number of the port on this host.
+        type: int
+        required: true
+      admitted:
+        description: Addresses and networks that may reach the port.
+        type: list
+        elements: str
+        default: []
+      others:
+        description:
+          - Whether hosts that neither O(ports[].admitted) nor O(refused) contains may reach the port, too.
+          - If this changes to V(false) while such a host is connected, the port stays open to others. RV(spared) then
+            names the host.
+        type: bool
+        default: true
+  refused:
+    description: Addresses and networks that may reach none of the ports, except those where O(ports[].admitted) lists
+      the same address.
+    type: list
+    elements: str
+    default: []
+  prune:
+    description: Remove earlier rules of this module that the options do not contain. Without O(ports), this removes the
+      table and the file.
+    type: bool
+    default: false
+  keep_admitted:
+    description: Only add rules, so that every host that the earlier rules admit keeps its access. Overrides O(prune).
+    type: bool
+    default: false
+  create:
+    description: Whether a host without rules gets them. With V(false), such a host stays as it is.
+    type: bool
+    default: true
+extends_documentation_fragment:
+  - northbound.ovn._attributes
+seealso:
+  - module: northbound.ovn.internal_firewall
+"""
+
+EXAMPLES = r"""
+- name: Refuse a hypervisor at the Northbound
+  northbound.ovn.internal_port_guard:
+    ports: [{port: 6641}]
+    refused: [192.0.2.21]
+
+- name: Admit only the members of the cluster to its port
+  northbound.ovn.internal_port_guard:
+    ports: [{port: 6643, admitted: [192.0.2.1, 192.0.2.2, 192.0.2.3], others: false}]
+
+- name: Remove the rules
+  northbound.ovn.internal_port_guard:
+    ports: []
+    prune: true
+"""
+
+RETURN = r"""
+unsupported:
+  description: Why this host cannot have the rules, for instance because C(nft) is not installed. The module has then
+    changed nothing.
+  returned: success
+  type: str
+  sample: nft is not installed
+ports:
+  description: Ports that the new rules guard.
+  returned: changed
+  type: list
+  elements: int
+  sample: [6641, 6643]
+closed:
+  description: Those of RV(ports) that only admitted hosts can reach.
+  returned: changed
+  type: list
+  elements: int
+  sample: [6643]
+added:
+  description: Addresses and networks that are refused from now on.
+  returned: success
+  type: list
+  elements: str
+  sample: [192.0.2.21]
+removed:
+  description: Addresses and networks that are no longer refused.
+  returned: success
+  type: list
+  elements: str
+  sample: [192.0.2.22]
+refused:
+  description: Refused hosts that were connected when the rules changed. Their connections are closed.
+  returned: success
+  type: list
+  elements: str
+  sample: [192.0.2.21 at 6641]
+had_rules:
+  description: Whether the host had stored rules before the task.
+  returned: success
+  type: bool
+kept:
+  description: Addresses and networks that stay admitted only because of O(keep_admitted).
+  returned: success
+  type: list
+  elements: str
+  sample: [192.0.2.22]
+spared:
+  description: Connected hosts that no option contains, at ports that stay open to others for this reason.
+  returned: success
+  type: list
+  elements: str
+  sample: [192.0.2.99 at 6643]
+"""
+
+from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
+
+quick_start()
+
+import os
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.guard import (
+    FILE,
+    TABLE,
+    Guard,
+    extended,
+    loaded,
+    needlessly_admitted,
+    parse,
+    peers,
+    render,
+    stored,
+    strangers,
+    turned_away,
+    wanted,
+    with_admitted,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+
+
+def check_connections(module: AnsibleModule, earlier: Guard, after: Guard) -> tuple[list[str], list[str]]:
+    """Return the connected peers that the new rules refuse, and those that they spare.
+
+    A port that is about to close to unlisted peers stays open in `after` while such peers are connected.
+    """
+    if not after.admitted:
+        return [], []
+    connected = peers(module.run_command, module.get_bin_path("ss", required=True))
+    refused = []
+    spared = []
+    for port in after.admitted:
+        listed, others = strangers(after, port, connected.get(port, ()))
+        refused += [f"{peer} at {port}" for peer in listed]
+        if others and port not in earlier.closed:
+            after.closed.remove(port)
+            spared += [f"{peer} at {port}" for peer in others]
+    return refused, spared
+
+
+def manage(module: AnsibleModule) -> dict[str, Any]:
+    """Compare the rules of the file and of the kernel with the options, and replace them."""
+    before = stored(FILE)
+    earlier = parse(before)
+    after = wanted(module.params["ports"], module.params["refused"])
+    kept: set[str] = set()
+    if not before and not module.params["create"]:
+        after = earlier
+    elif module.params["keep_admitted"]:
+        kept = needlessly_admitted(earlier, after)
+        after = with_admitted(earlier, after)
+    elif not module.params["prune"]:
+        after = extended(earlier, after)
+    refused, spared = check_connections(module, earlier, after)
+
+    text = render(after)
+    result: dict[str, Any] = {
+        "changed": False,
+        "unsupported": "",
+        "added": [],
+        "removed": [],
+        "refused": [],
+        "had_rules": bool(before),
+        "kept": sorted(kept),
+        "spared": spared,
+    }
+    nft = module.get_bin_path("nft")
+    if not nft:
+        return {**result, "unsupported": "nft is not installed" if text else ""}
+    if text == before and loaded(module.run_command, nft, text):
+        return result
+    command = [nft, "--check", "--file", "-"] if module.check_mode else [nft, "--file", "-"]
+    # An empty table is created first, so that it can be deleted in any case.
+    status, _output, error = module.run_command(command, data=text or f"table {TABLE}\ndelete table {TABLE}\n")
+    if status:
+        return {**result, "unsupported": error.strip().splitlines()[0] if text else ""}
+    if not module.check_mode:
+        save(module, text)
+    if module._diff:
+        result["diff"] = {"before": before, "after": text, "before_header": FILE, "after_header": FILE}
+    result.update(ports=sorted(after.admitted), closed=sorted(after.closed))
+    added = sorted(turned_away(after) - turned_away(earlier))
+    removed = sorted(turned_away(earlier) - turned_away(after))
+    return {**result, "changed": True, "added": added, "removed": removed, "refused": refused}
+
+
+def save(module: AnsibleModule, text: str) -> None:
+    """Write the file that the host loads when it starts."""
+    if not text:
+        if os.path.exists(FILE):
+            os.remove(FILE)
+        return
+    new = f"{FILE}.new"
+    with open(new, "w", encoding="utf-8") as file:
+        file.write(text)
+    module.atomic_move(new, FILE)
+
+
+def main() -> None:
+    port = {
+        "port": {"type": "int", "required": True},
+        "admitted": {"type": "list", "elements": "str", "default": []},
+        "others": {"type": "bool", "default": True},
+    }
+    module = AnsibleModule(
+        argument_spec={
+            "ports": {"type": "list", "elements": "dict", "required": True, "options": port},
+            "refused": {"type": "list", "elements": "str", "default": []},
+            "prune": {"type": "bool", "default": False},
+            "keep_admitted": {"type": "bool", "default": False},
+            "create": {"type": "bool", "default": True},
+        },
+        supports_check_mode=True,
+    )
+    module.run_command_environ_update = {"LC_ALL": "C"}
+    guarded(module, lambda: manage(module))
+
+
+if __name__ == "__main__":
+    main()
