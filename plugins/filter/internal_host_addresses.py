@@ -9,11 +9,10 @@ name: internal_host_addresses
 short_description: "Internal: Management addresses of hosts"
 version_added: 1.0.0
 description:
-  - Returns the management address of each host. This is C(ovn_address) or, if that is not set, the address of the
-    default route, IPv4 before IPv6.
-  - With O(serving), hosts with C(ovn_databases_mode=active-backup) have one address together,
-    C(ovn_databases_virtual_address).
+  - Returns each host's C(ovn_address), or else the address of its default route, IPv4 before IPv6.
 author: The northbound.ovn authors (@northbound-ovn)
+extends_documentation_fragment:
+  - northbound.ovn._internal
 positional: _input, hostvars
 options:
   _input:
@@ -26,7 +25,7 @@ options:
     type: dict
     required: true
   serving:
-    description: Omit hosts that should have no databases, which are those with C(ovn_databases_state=absent).
+    description: Omit hosts whose databases should be absent, and return the virtual address for active-backup hosts.
     type: bool
     default: false
 """

@@ -5,8 +5,9 @@ DOCUMENTATION:
   version_added: 1.0.0
   description:
     - Calls one of the functions that the roles and playbooks of this collection use in expressions. Further arguments are passed on to it.
-    - The names and results of these functions can change in any release.
   author: The northbound.ovn authors (@northbound-ovn)
+  extends_documentation_fragment:
+    - northbound.ovn._internal
   positional: name
   options:
     _input:

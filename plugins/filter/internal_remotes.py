@@ -9,9 +9,10 @@ name: internal_remotes
 short_description: "Internal: OVSDB remotes for addresses"
 version_added: 1.0.0
 description:
-  - Combines addresses and ports into connection methods, in the format of OVN's daemons and tools. IPv6 addresses get
-    brackets.
+  - Combines addresses and ports into connection methods, in the format of OVN's daemons and tools.
 author: The northbound.ovn authors (@northbound-ovn)
+extends_documentation_fragment:
+  - northbound.ovn._internal
 positional: _input, port
 options:
   _input:
@@ -38,11 +39,6 @@ EXAMPLES = r"""
   ansible.builtin.debug:
     msg: "{{ ['192.0.2.1', '2001:db8::1'] | northbound.ovn.internal_remotes(6641) }}"
     # ['ssl:192.0.2.1:6641', 'ssl:[2001:db8::1]:6641']
-
-- name: Show where the Northbound server listens
-  ansible.builtin.debug:
-    msg: "{{ ['2001:db8::1'] | northbound.ovn.internal_remotes(6641, tls=false, passive=true) }}"
-    # ['ptcp:6641:[2001:db8::1]']
 """
 
 RETURN = r"""

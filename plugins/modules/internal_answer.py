@@ -12,9 +12,7 @@ module: internal_answer
 short_description: "Internal: Show the answer of a playbook"
 version_added: 1.0.0
 description:
-  - Prints lines as plain text, without the quotes and line breaks of JSON or YAML. The playbooks of this collection end
-    with it. With a callback that prints JSON, the lines are only in the result.
-  - Runs on the controller and contacts no host. Use C(run_once=true).
+  - Prints lines as plain text on the control node. With a callback that prints JSON, they are only in the result.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -28,15 +26,14 @@ options:
     type: dict
     default: {}
 extends_documentation_fragment:
+  - northbound.ovn._internal
   - northbound.ovn._attributes.info
 """
 
 EXAMPLES = r"""
 - name: Show the answer
   northbound.ovn.internal_answer:
-    lines:
-      - The chassis h1 is drained.
-      - You can restart it now.
+    lines: [The chassis h1 is drained.]
   run_once: true
 """
 

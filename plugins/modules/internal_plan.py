@@ -12,9 +12,7 @@ module: internal_plan
 short_description: "Internal: Plan an operation"
 version_added: 1.0.0
 description:
-  - Combines the results of earlier tasks on all hosts of the play into a plan, shows its notes, and fails if the plan
-    has refusals. The playbooks and roles of this collection use it before they change anything.
-  - Runs on the controller and contacts no host. Use C(run_once=true).
+  - Combines the hosts' earlier results into a plan on the control node, shows its notes, and fails if it has refusals.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -23,10 +21,7 @@ options:
     type: str
     required: true
   reported:
-    description:
-      - Arguments of the plan that have a value for each host, with the registered variable that has it, for instance
-        C(found.members).
-      - The value is an empty dictionary for a host that has not reported it.
+    description: Arguments by host, each as the name of a registered variable. A host without it gives V({}).
     type: dict
     default: {}
   given:
@@ -46,20 +41,16 @@ options:
     type: str
     default: Nothing was changed.
 extends_documentation_fragment:
+  - northbound.ovn._internal
   - northbound.ovn._attributes.info
 """
 
 EXAMPLES = r"""
-- name: Read the members of the clusters
-  northbound.ovn.internal_ovsdb_member_info:
-  register: found
-
 - name: Plan the order in which the database servers restart
   northbound.ovn.internal_plan:
     name: restart_steps
     reported: {found: found.members}
     given: {hosts: [c1, c2, c3]}
-  register: restarts
   run_once: true
 """
 

@@ -12,17 +12,13 @@ module: internal_repository
 short_description: "Internal: Apply or compare the documents of a repository"
 version_added: 1.0.0
 description:
-  - Does the work of the C(northbound.ovn.apply), C(northbound.ovn.drift) and C(northbound.ovn.undo) playbooks. It
-    calls M(northbound.ovn.internal_repository_step), and builds the answer.
+  - Runs the C(northbound.ovn.apply), C(northbound.ovn.drift) and C(northbound.ovn.undo) playbooks.
   - Except with O(step=read), a refusal or a failed test does not fail the task, but sets RV(failure).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
   step:
-    description:
-      - V(read) checks the variables, and reads the documents on the controller.
-      - V(apply) tests and writes them, and rolls them back after a failure. V(drift) only compares them.
-      - V(undo) restores the backups of the owners' last changes.
+    description: V(read) checks the variables and reads the documents. The others do the work of their playbook.
     type: str
     choices: [read, apply, drift, undo]
     required: true
@@ -43,6 +39,7 @@ options:
       the C(results) of RV(probes).
     type: dict
 extends_documentation_fragment:
+  - northbound.ovn._internal
   - northbound.ovn._attributes
 """
 
@@ -51,7 +48,6 @@ EXAMPLES = r"""
   northbound.ovn.internal_repository:
     step: read
     given: {directory: documents, order: [], selected: [], user: alice, settings: {}}
-  register: repository
   run_once: true
 """
 

@@ -11,13 +11,12 @@ module: internal_repository_step
 short_description: "Internal: Plan or write the documents of several owners"
 version_added: 1.0.0
 description:
-  - Does the work of M(northbound.ovn.internal_repository) on a central host. All owners are planned in one process,
-    and written
-    in one transaction.
+  - Does the work of M(northbound.ovn.internal_repository) on a central host, for all owners in one transaction.
   - O(digest) has one digest for each owner, separated by commas. O(timeout) applies to each document, test and wait.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
+  - northbound.ovn._internal
   - northbound.ovn._attributes
   - northbound.ovn._attributes.nb
   - northbound.ovn._connection

@@ -12,10 +12,10 @@ short_description: "Internal: Run a scratch site"
 version_added: 1.0.0
 description:
   - Runs the Northbound and Southbound servers and C(ovn-northd) as the current user, on Unix sockets in one directory.
-  - The C(northbound.ovn.ovn_scratch) role uses this module.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
+  - northbound.ovn._internal
   - northbound.ovn._attributes
 options:
   directory:
@@ -40,11 +40,6 @@ EXAMPLES = r"""
 - name: Start a scratch site
   northbound.ovn.internal_scratch_site:
     directory: ~/scratch
-
-- name: Remove it
-  northbound.ovn.internal_scratch_site:
-    directory: ~/scratch
-    state: absent
 """
 
 RETURN = r"""
@@ -52,7 +47,6 @@ variables:
   description: Variables that connect tasks and playbooks to the site. The site's inventory file contains them too.
   returned: success
   type: dict
-  sample: {ovn_northbound: {remotes: ["unix:/home/user/scratch/ovnnb_db.sock"]}}
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
