@@ -428,10 +428,7 @@ def main() -> None:
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
         }
     )
-    try:
-        guarded(module, lambda: manage_network(module))
-    finally:
-        gc.freeze()  # otherwise, Python would search all objects for garbage when it exits
+    guarded(module, lambda: manage_network(module))
 
 
 if __name__ == "__main__":

@@ -309,10 +309,7 @@ def main() -> None:
         ],
         required_by={"repository": ("owner",)},
     )
-    try:
-        guarded(module, lambda: manage_document(module))
-    finally:
-        gc.freeze()  # otherwise, Python would search all objects for garbage when it exits
+    guarded(module, lambda: manage_document(module))
 
 
 if __name__ == "__main__":
