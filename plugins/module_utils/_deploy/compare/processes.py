@@ -55,9 +55,13 @@ def processes(run: Run) -> list[Row]:
     with suppress(KeyError):  # Debian has no such user
         users.add(pwd.getpwnam("openvswitch").pw_uid)
     daemons: list[Row] = []
-    for pid in sorted(int(name) for name in os.listdir("/proc") if name.isdecimal()):
+    for pid in _process_ids():
         daemons += _daemon(run, pid, users)
     return daemons
+
+
+def _process_ids() -> list[int]:
+    return sorted(int(name) for name in os.listdir("/proc") if name.isdecimal())
 
 
 def _daemon(run: Run, pid: int, users: set[int]) -> Iterator[Row]:

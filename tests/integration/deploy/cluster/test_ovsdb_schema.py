@@ -12,12 +12,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.tests.support.database_host import DB, DatabaseHost, cluster, play, standalone
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program
 from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result
+from ansible_collections.northbound.ovn.tests.support.scratch import daemons_in
 
 OLD, NEW = oldest_and_newest("ovn-nb")
 # The errors of ovsdb-client while other members convert the database. Only every fourth command for the host's server
@@ -63,10 +65,17 @@ def has(host: DatabaseHost) -> str:
     ).strip()
 
 
-def wait_until_no_server_is_left() -> None:
-    """Wait for the end of all temporary servers, including those of tests that run at the same time."""
-    search = ("pgrep", "-f", "^[^ ]*ovsdb-server .*/ovsdb-schema-")
-    wait_for(lambda: not run(*search, check=False).split(), "the temporary servers have ended")
+@pytest.fixture(name="temporary")
+def _temporary(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Return the temporary directory of the test's modules, which tells their servers from those of other tests."""
+    temporary = directory / "tmp"
+    temporary.mkdir()
+    monkeypatch.setattr(AnsibleModule, "tmpdir", str(temporary))
+    return temporary
+
+
+def wait_until_no_server_is_left(temporary: Path) -> None:
+    wait_for(lambda: not daemons_in(temporary), "the temporary servers have ended")
 
 
 def before_each(name: str, script: str, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -78,7 +87,7 @@ def before_each(name: str, script: str, directory: Path, monkeypatch: pytest.Mon
 
 
 @pytest.mark.slow
-def test_upgrade_from_the_oldest_to_the_newest(host: DatabaseHost) -> None:
+def test_upgrade_from_the_oldest_to_the_newest(host: DatabaseHost, temporary: Path) -> None:
     host.insert("web", "db")
     uuids = host.rows("Logical_Switch")
     assert convert(host, OLD)["changed"] is False
@@ -92,7 +101,7 @@ def test_upgrade_from_the_oldest_to_the_newest(host: DatabaseHost) -> None:
     assert planned["diff"] == {"before": {"schema": version(OLD)}, "after": {"schema": version(NEW)}}
     assert "seconds" not in planned
     assert has(host) == version(OLD)
-    wait_until_no_server_is_left()
+    wait_until_no_server_is_left(temporary)
 
     done = convert(host)
     assert (done["changed"], done["diff"]) == (True, planned["diff"])
@@ -124,7 +133,7 @@ def test_downgrade_only_on_request(host: DatabaseHost) -> None:
 
 
 @pytest.mark.slow
-def test_failed_conversion_of_a_copy(host: DatabaseHost, directory: Path) -> None:
+def test_failed_conversion_of_a_copy(host: DatabaseHost, directory: Path, temporary: Path) -> None:
     """The new schema forbids existing rows.
 
     The conversion of a copy detects this in check mode, before the real one.
@@ -139,7 +148,7 @@ def test_failed_conversion_of_a_copy(host: DatabaseHost, directory: Path) -> Non
         msg = convert(host, strict, check=check, fails="cluster_error")["msg"]
         assert "the conversion of a copy failed, so the database is unchanged" in msg
         assert "to have identical values (web) for index on column" in msg
-        wait_until_no_server_is_left()
+        wait_until_no_server_is_left(temporary)
     assert has(host) == version(OLD)
     with Rpc(host.socket) as rpc:
         rpc.transact(DB, {"op": "delete", "table": "Logical_Switch", "where": []})

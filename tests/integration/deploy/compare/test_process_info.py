@@ -15,6 +15,7 @@ import subprocess
 import threading
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import Process
@@ -23,17 +24,31 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import 
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 
-def found(control: Path) -> dict[str, Any]:
-    [row] = [row for row in run_module("internal_process_info", {})["processes"] if row["control"] == str(control)]
+@pytest.fixture(autouse=True)
+def _wait_for_slow_daemons(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(json_rpc, "_TIMEOUT", EVENT_TIMEOUT)
+
+
+def examine(pid: int, fails: str = "") -> Result:
+    """Run the module as if the machine had only this process. Other tests start, pause and damage daemons."""
+    assert pid in processes._process_ids()
+    with mock.patch.object(processes, "_process_ids", return_value=[pid]):
+        return run_module("internal_process_info", {}, fails=fails)
+
+
+def found(pid: int) -> dict[str, Any]:
+    [row] = examine(pid)["processes"]
     return dict(row)
 
 
 @pytest.mark.slow
 def test_server(nb: Ovsdb) -> None:
-    row = found(nb.control)
+    row = found(nb.daemon.pid)
+    assert row["control"] == str(nb.control)
     assert (row["program"], row["database"], row["file"], row["address"]) == (
         "ovsdb-server",
         "OVN_Northbound",
@@ -60,7 +75,8 @@ def test_volume(directory: Path) -> None:
         "server",
         (directory / "ctl").exists,
     )
-    row = found(directory / "ctl")
+    row = found(server.pid)
+    assert row["control"] == str(directory / "ctl")
     assert (row["database"], row["file"], row["address"]) == (
         "OVN_Southbound",
         str(volume / "db"),
@@ -84,7 +100,7 @@ def test_configuration_file(directory: Path) -> None:
 def test_database_without_its_row(directory: Path) -> None:
     server = Ovsdb(directory, schemas("vswitch")[0])
     server.transact({"op": "delete", "table": "Open_vSwitch", "where": []})
-    assert processes.controller_keys([found(server.control)]) == {}
+    assert processes.controller_keys([found(server.daemon.pid)]) == {}
     server.stop()
 
 
@@ -97,7 +113,7 @@ def test_keys(remotes: list[str], directory: Path) -> None:
         {"op": "update", "table": "Open_vSwitch", "where": [], "row": {"external_ids": ["map", [["system-id", "hv1"]]]}}
     )
     (directory / "db.sock").symlink_to(server.socket)
-    row = found(server.control)
+    row = found(server.daemon.pid)
     remotes = [remote.replace("/run/x.sock", str(server.socket)) for remote in remotes]
     assert processes.controller_keys([{**row, "remotes": remotes}]) == {"system-id": "hv1"}
     server.stop()
@@ -113,18 +129,15 @@ def test_names_and_files_of_other_users(directory: Path, monkeypatch: pytest.Mon
     waiting = shutil.which("tail")
     command = ["ovsdb-server", "--follow", "/dev/null", "--", str(directory / "fifo")]
 
-    def rows() -> list[dict[str, Any]]:
-        return [row for row in run_module("internal_process_info", {})["processes"] if row["pid"] == process.pid]
-
     with subprocess.Popen(command, executable=waiting, stderr=subprocess.DEVNULL) as process:
-        [row] = rows()
+        row = found(process.pid)
         assert (row["program"], row["database"], row["release"]) == ("ovsdb-server", None, None)
         process.kill()
     other = {"user": 65534} if os.geteuid() == 0 else {}
     if not other:
         monkeypatch.setattr(os, "geteuid", lambda: 65534)
     with subprocess.Popen(command, executable=waiting, stderr=subprocess.DEVNULL, **other) as process:
-        assert rows() == []
+        assert examine(process.pid)["processes"] == []
         process.kill()
 
 
@@ -138,7 +151,7 @@ def test_unreadable_database(directory: Path) -> None:
         (directory / "db").chmod(0)
     command = ["ovsdb-server", "--follow", "/dev/null", "--", str(directory / "link")]
     with subprocess.Popen(command, executable=shutil.which("tail"), stderr=subprocess.DEVNULL) as process:
-        result = run_module("internal_process_info", {}, fails="process_error")
+        result = examine(process.pid, fails="process_error")
         process.kill()
     assert result["msg"].startswith(f"ovsdb-server (process {process.pid}) cannot be examined")
 
