@@ -56,7 +56,8 @@ processes:
       type: str
       sample: kolla-ovn_nb_db-container.service
     remotes:
-      description: For C(ovsdb-server), the addresses on its command line or in its configuration file.
+      description: For C(ovsdb-server), the addresses on its command line or in its configuration file. Socket
+        paths are absolute.
       type: list
       elements: str
       sample: ["punix:/run/ovn/ovnnb_db.sock"]

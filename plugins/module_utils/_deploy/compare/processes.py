@@ -86,7 +86,10 @@ def _describe(run: Run, process: Process, program: str) -> Row:
     directory = f"/proc/{process.pid}"
     control = _control(process, program)
     version = re.search(r"\d+\.\d+\.\d+", str(ask(f"{directory}/root{control}", "version")))
-    remotes, files = _configuration(process)
+    remotes, databases = _configuration(process)
+    files = []
+    if program == "ovsdb-server":
+        files = _database_files(process, databases)
     stored = _database(directory, files)
     socket = _socket(process.pid, remotes, control)
     listeners = None
@@ -115,38 +118,107 @@ def _socket(pid: int, remotes: list[str], control: str) -> str:
 def _tls_files(process: Process, socket: str) -> dict[str, str]:
     """Return the paths of a daemon's key and certificates on this host, or nothing unless it has all three."""
     files = {}
-    for word in process.argv:
-        option, _sign, path = word.partition("=")
-        name = _TLS_OPTIONS.get(option)
-        if name and path.startswith("db:"):
-            rows = select(socket, path[3:].partition(",")[0], "SSL")
-            path = rows[0][name] if rows else ""
-        if name and os.path.isabs(path):
-            files[name] = host_path(f"/proc/{process.pid}", path) or ""
+    for option, name in _TLS_OPTIONS.items():
+        for path in _option_values(process, option):
+            if path.startswith("db:"):
+                rows = select(socket, path[3:].partition(",")[0], "SSL")
+                path = rows[0][name] if rows else ""
+            if path:
+                files[name] = host_path(f"/proc/{process.pid}", _absolute(process, path)) or ""
     return files if all(map(files.get, _TLS_OPTIONS.values())) else {}
+
+
+def _option_values(process: Process, option: str) -> list[str]:
+    """Return the values of a long option, given as `--option=value` or as `--option value`."""
+    values = []
+    for previous, word in zip(process.argv, process.argv[1:]):
+        if previous == option:
+            values.append(word)
+        elif word.startswith(f"{option}="):
+            values.append(word.removeprefix(f"{option}="))
+    return values
+
+
+def _absolute(process: Process, path: str) -> str:
+    """Resolve a path against the working directory of a process."""
+    if posixpath.isabs(path):
+        return path
+    return posixpath.normpath(posixpath.join(os.readlink(f"/proc/{process.pid}/cwd"), path))
+
+
+def _run_directory(process: Process, project: str) -> str:
+    """Return the directory in which `ovn` or `openvswitch` has its sockets."""
+    variable = "OVN_RUNDIR" if project == "ovn" else "OVS_RUNDIR"
+    return process.environment.get(variable) or f"/run/{project}"
+
+
+def _database_directory(process: Process) -> str:
+    """Return the directory in which ovsdb-server looks for its configuration file."""
+    environment = process.environment
+    return environment.get("OVS_DBDIR") or f"{environment.get('OVS_SYSCONFDIR', '/etc')}/openvswitch"
+
+
+def _socket_path(process: Process, path: str) -> str:
+    """Resolve the path of a unix socket against the Open vSwitch run directory, as all daemons do."""
+    if posixpath.isabs(path):
+        return path
+    return _absolute(process, posixpath.join(_run_directory(process, "openvswitch"), path))
 
 
 def _control(process: Process, program: str) -> str:
     """Return the control socket of a daemon, as the daemon itself sees it."""
-    given = [word.partition("=")[2] for word in process.argv if word.startswith("--unixctl=")]
-    name = _RUN[program]
-    run_directory = process.environment.get("OVN_RUNDIR" if name == "ovn" else "OVS_RUNDIR") or f"/run/{name}"
+    given = _option_values(process, "--unixctl")
     pids = re.search(r"^NSpid:.*\t(\d+)$", read_text(f"/proc/{process.pid}/status"), re.MULTILINE)
-    return _plain(given[-1] if given else f"{run_directory}/{program}.{pids[1] if pids else ''}.ctl")
+    name = given[-1] if given else f"{program}.{pids[1] if pids else ''}.ctl"
+    return _plain(_socket_path(process, posixpath.join(_run_directory(process, _RUN[program]), name)))
 
 
 def _configuration(process: Process) -> tuple[list[str], list[str]]:
     """Return the addresses and the databases of a server. They are on its command line, or in a configuration file."""
-    path = next((word.partition("=")[2] for word in process.argv if word.startswith("--config-file=")), None)
-    if path:
+    given = _option_values(process, "--config-file")
+    if given:
+        path = _absolute(process, posixpath.join(_database_directory(process), given[-1]))
         configured = json.loads(read_file(path, root=f"/proc/{process.pid}/root"))
-        return list(configured.get("remotes", ())), list(configured.get("databases", ()))
-    return [word.partition("=")[2] for word in process.argv if word.startswith("--remote=")], process.argv[1:]
+        remotes = list(configured.get("remotes", ()))
+        databases = list(configured.get("databases", ()))
+    else:
+        remotes = _option_values(process, "--remote")
+        databases = [word for word in process.argv[1:] if not word.startswith("-")]
+    return [_absolute_remote(process, remote) for remote in remotes], databases
+
+
+def _absolute_remote(process: Process, remote: str) -> str:
+    method, _colon, path = remote.partition(":")
+    if method in ("unix", "punix"):
+        return f"{method}:{_socket_path(process, path)}"
+    return remote
+
+
+def _database_files(process: Process, names: list[str]) -> list[str]:
+    """Return the paths that can be the databases of a server, in the order of its configuration."""
+    open_files = _open_files(process)
+    # A relative name refers to the directory in which the server has started.
+    has_changed_directory = "--detach" in process.argv and "--no-chdir" not in process.argv
+    files = []
+    for name in names:
+        if has_changed_directory and not posixpath.isabs(name):
+            files += [path for path in open_files if posixpath.basename(path) == posixpath.basename(name)]
+        else:
+            files.append(_absolute(process, name))
+    return files + open_files  # the default database has no name on the command line
+
+
+def _open_files(process: Process) -> list[str]:
+    targets = []
+    for descriptor in os.listdir(f"/proc/{process.pid}/fd"):
+        with suppress(FileNotFoundError):  # the process has closed it
+            targets.append(os.readlink(f"/proc/{process.pid}/fd/{descriptor}"))
+    return sorted(filter(posixpath.isabs, targets))
 
 
 def _database(directory: str, files: list[str]) -> Row:
     """Return the name of the first database of a server, its file, and its Raft address."""
-    for path in filter(os.path.isabs, files):
+    for path in files:
         try:
             with open_file(path, f"{directory}/root") as file:
                 if file.readline(200).startswith(b"OVSDB "):

@@ -10,9 +10,11 @@ import json
 import os
 import re
 import shutil
+import signal
 import socket
 import subprocess
 import threading
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 from unittest import mock
@@ -21,11 +23,15 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import Process
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import processes
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs import json_rpc
-from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, answers
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run
-from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
+from ansible_collections.northbound.ovn.tests.support.programs import program, program_of, schemas, suites
+from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
+
+Start = Callable[..., int]  # returns the process ID
 
 
 @pytest.fixture(autouse=True)
@@ -84,6 +90,99 @@ def test_volume(directory: Path) -> None:
     )
     assert row["remotes"] == [f"punix:{directory}/sock"]
     server.stop()
+
+
+@pytest.fixture(name="start")
+def _start(directory: Path) -> Iterator[Start]:
+    """Start daemons in the `work` directory. Open vSwitch and OVN each have another run directory."""
+    for name in ("work", "ovs", "ovn", "etc"):
+        (directory / name).mkdir()
+    run(program("ovsdb-tool"), "create", directory / "work/nb.db", schemas("ovn-nb")[0])
+    with contextlib.ExitStack() as stack:
+
+        def start(executable: str, *arguments: str, control: str, run_directory: str = f"{directory}/ovs") -> int:
+            variables = [f"OVS_RUNDIR={run_directory}", f"OVN_RUNDIR={directory}/ovn", f"OVS_DBDIR={directory}/etc"]
+            command = ["env", f"--chdir={directory}/work", *variables, executable, *arguments]
+            if "--detach" in arguments:
+                run(*command, f"--pidfile={directory}/pid", "-vsyslog:off")
+                pid = int((directory / "pid").read_text())
+                stack.callback(os.kill, pid, signal.SIGTERM)
+                return pid
+            daemon = Daemon(command, directory, "daemon", lambda: answers(directory / control))
+            stack.callback(daemon.stop)
+            return daemon.pid
+
+        yield start
+
+
+@pytest.mark.parametrize("options", ["", "--detach --no-chdir", "--detach"])
+def test_relative_sockets_and_database(directory: Path, start: Start, options: str) -> None:
+    """The second database has an absolute path, and its name sorts first."""
+    run(program("ovsdb-tool"), "create", directory / "a.db", schemas("ovn-sb")[0])
+    arguments = f"{options} --unixctl=nb.ctl --remote=punix:nb.sock --log-file=nb.log ../work/nb.db {directory}/a.db"
+    row = found(start(program("ovsdb-server"), *arguments.split(), control="ovs/nb.ctl"))
+    assert row["control"] == f"{directory}/ovs/nb.ctl"
+    assert row["remotes"] == [f"punix:{directory}/ovs/nb.sock"]
+    assert (row["database"], row["file"]) == ("OVN_Northbound", f"{directory}/work/nb.db")
+    assert row["release"]
+    assert row["listeners"] == []
+
+
+def test_values_in_separate_words(directory: Path, start: Start) -> None:
+    arguments = ["--unixctl", "nb.ctl", "--remote", "unix:manager.sock", "nb.db"]
+    row = found(start(program("ovsdb-server"), *arguments, control="ovs/nb.ctl"))
+    assert row["control"] == f"{directory}/ovs/nb.ctl"
+    assert row["remotes"] == [f"unix:{directory}/ovs/manager.sock"]
+    assert row["file"] == f"{directory}/work/nb.db"
+
+
+def test_relative_run_directory(directory: Path, start: Start) -> None:
+    row = found(start(program("ovsdb-server"), "--unixctl=nb.ctl", "nb.db", control="work/nb.ctl", run_directory="."))
+    assert row["control"] == f"{directory}/work/nb.ctl"
+
+
+def test_relative_control_socket_of_an_ovn_daemon(directory: Path, start: Start) -> None:
+    arguments = ["--unixctl=northd.ctl", "--ovnnb-db=unix:nb.sock", "--ovnsb-db=unix:sb.sock"]
+    row = found(start(program("ovn-northd"), *arguments, control="ovn/northd.ctl"))
+    assert row["control"] == f"{directory}/ovn/northd.ctl"
+    assert row["release"]
+
+
+def test_no_control_socket(directory: Path, start: Start) -> None:
+    row = found(
+        start(program("ovsdb-server"), "--unixctl=none", "--remote=punix:nb.sock", "nb.db", control="ovs/nb.sock")
+    )
+    assert (row["control"], row["release"], row["database"]) == (None, None, "OVN_Northbound")
+
+
+def test_default_database(directory: Path, start: Start) -> None:
+    run(program("ovsdb-tool"), "create", directory / "etc/conf.db", schemas("vswitch")[0])
+    pid = start(program("ovsdb-server"), "--unixctl=ctl", "--remote=punix:other.sock", control="ovs/ctl")
+    keys = ["map", [["system-id", "hv1"]]]
+    with Rpc(directory / "ovs/other.sock") as rpc:
+        rpc.transact("Open_vSwitch", {"op": "insert", "table": "Open_vSwitch", "row": {"external_ids": keys}})
+    result = examine(pid)
+    assert result["processes"][0]["file"] == f"{directory}/etc/conf.db"
+    assert result["external_ids"] == {"system-id": "hv1"}
+
+
+def test_relative_tls_files(directory: Path, start: Start, ca: CertificateAuthority) -> None:
+    expected = {}
+    arguments = []
+    for name, path in vars(ca.identity("c1")).items():
+        expected[name] = str(shutil.copy(path, directory / "work" / name))
+        arguments.append(f"--{name.replace('_', '-')}={name}")
+    row = found(start(program("ovsdb-server"), "--unixctl=ctl", *arguments, "nb.db", control="ovs/ctl"))
+    assert row["tls_files"] == expected
+
+
+def test_relative_configuration_file(directory: Path, start: Start) -> None:
+    configured = {"remotes": {"punix:nb.sock": {}}, "databases": {"nb.db": {}}}
+    (directory / "etc/config.json").write_text(json.dumps(configured))
+    newest = program_of(list(suites().values())[-1], "ovsdb-server")  # the option is new in Open vSwitch 3.3
+    row = found(start(newest, "--unixctl=ctl", "--config-file=config.json", control="ovs/ctl"))
+    assert row["remotes"] == [f"punix:{directory}/ovs/nb.sock"]
+    assert row["file"] == f"{directory}/work/nb.db"
 
 
 def test_configuration_file(directory: Path) -> None:
