@@ -25,7 +25,7 @@ options:
     description:
       - A backup made by M(northbound.ovn.ovsdb_backup) or C(ovsdb-client backup). It is first read completely. If it is
         damaged, nothing is changed.
-      - Or the file of a Raft member, which may be the current database file. All of its entries are used, also those
+      - Or the current database file, if it belongs to a Raft member. All of its entries are used, also those
         that were not known to be committed.
     type: path
   unit:
@@ -105,7 +105,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 
 def is_there(db: Database, member: dict[str, Any], contents: str) -> bool:
     """Whether the current database already has these contents. Fails if no database can be made from them."""
-    if is_member(contents):
+    if contents == db.file and is_member(contents):
         name = read_log(contents).database
         if name != db.name:
             raise ClusterError(f"{contents} is the file of a member of {name}, not of {db.name}.", option="contents")

@@ -41,15 +41,6 @@ options:
       - With O(address), an existing standalone database becomes the content of the new cluster.
     type: bool
     default: false
-  backup:
-    description:
-      - A backup made by M(northbound.ovn.ovsdb_backup) or C(ovsdb-client backup). With O(create=true), a new database
-        is created from it, with all rows and their UUIDs.
-      - The backup is first read completely and compared with its checksum. A damaged backup is rejected.
-      - It never replaces an existing database.
-      - Clients of the old database may reject the new one as stale. Reset them with
-        C(ovn-appctl -t DAEMON nb-cluster-state-reset) or C(sb-cluster-state-reset).
-    type: path
   address:
     description: Raft address of this member, for instance V(ssl:192.0.2.1:6643). Without it the database is standalone.
     type: str
@@ -130,14 +121,6 @@ EXAMPLES = r"""
   northbound.ovn.internal_ovsdb_member:
     database: OVN_Northbound
     state: absent
-
-- name: Create the first member of a new cluster from a backup
-  northbound.ovn.internal_ovsdb_member:
-    database: OVN_Northbound
-    create: true
-    backup: /var/backups/ovn/OVN_Northbound-20260102T030405Z.db.gz
-    address: ssl:192.0.2.1:6643
-    election_timer: 10000
 """
 
 RETURN = r"""
@@ -171,7 +154,6 @@ def main() -> None:
             "state": {"type": "str", "choices": ["present", "prepared", "absent"], "default": "present"},
             "database": {"type": "str", "choices": list(DATABASES), "required": True},
             "create": {"type": "bool", "default": False},
-            "backup": {"type": "path"},
             "address": {"type": "str"},
             "join": {"type": "list", "elements": "str", "default": []},
             "cid": {"type": "str"},

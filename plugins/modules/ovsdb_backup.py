@@ -16,8 +16,8 @@ description:
   - No new backup is made if the newest one has the same schema and the same rows. Sync state that daemons write to the
     Northbound is not compared. See O(force).
   - Do not copy the database file instead. The file of a Raft member can only be used by that member.
-  - A backup contains the UUIDs of all rows. To preserve the UUIDs when you restore, create a new database from the
-    backup with O(northbound.ovn.internal_ovsdb_member#module:backup).
+  - A backup contains the UUIDs of all rows. The C(northbound.ovn.restore) playbook restores it with these UUIDs.
+    Without the playbook, uncompress the backup to get the file of a standalone database.
   - Only the user who runs the module can read the backup. The file gets its final name only when it is complete.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -53,7 +53,6 @@ attributes:
     details: With O(force=true), every run makes a backup.
 seealso:
   - module: northbound.ovn.ovsdb_backup_info
-  - module: northbound.ovn.internal_ovsdb_member
 """
 
 EXAMPLES = r"""

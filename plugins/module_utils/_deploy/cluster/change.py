@@ -10,13 +10,10 @@ import os
 import time
 from typing import Any
 
-from ..._base.disk import sync_directory
 from ..._base.program.run import Run
-from .backup import unpack
 from .member import ClusterError, Database, run_tool
 from .removal import refuse_to_leave
 from .server import member_status
-from .workspace import workspace
 
 # Seconds that a server may take to commit one step of the timer, and to leave. A lost election takes several election
 # timers.
@@ -53,21 +50,6 @@ def create(run: Run, db: Database, address: str | None, election_timer: int | No
         return
     timer = [f"--election-timer={election_timer}"] if election_timer else []
     run_tool(run, ["ovsdb-tool", *timer, "create-cluster", db.file, contents, address])
-
-
-def restore(run: Run, db: Database, address: str | None, election_timer: int | None, backup: str) -> None:
-    """Create a database from a backup, with the same rows and uuids.
-
-    With an address, it is the first member of a new cluster.
-    """
-    os.makedirs(db.data_directory, exist_ok=True)
-    with workspace(db.data_directory, ".restoring-") as work:
-        unpack(backup, f"{work}/plain")
-        if address is None:
-            os.rename(f"{work}/plain", db.file)
-        else:
-            create(run, db, address, election_timer, f"{work}/plain")
-        sync_directory(db.data_directory)
 
 
 def join(run: Run, db: Database, address: str, remotes: list[str], cid: str | None) -> None:

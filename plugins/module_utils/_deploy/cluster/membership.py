@@ -9,8 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..._base.program.run import Run
-from .backup import read_backup
-from .change import create, join, leave, move_aside, restore, set_election_timer, stop_server
+from .change import create, join, leave, move_aside, set_election_timer, stop_server
 from .listeners import listener_operations, listener_rows, read_listeners, served, write_listeners
 from .member import ClusterError, Database
 
@@ -45,8 +44,6 @@ def _make_file(run: Run, db: Database, member: dict[str, Any], params: Row, chec
         result["moved"] = aside
     if params["join"]:
         join(run, db, params["address"], params["join"], params["cid"])
-    elif params["backup"]:
-        restore(run, db, params["address"], params["election_timer"], params["backup"])
     elif aside and member["storage"] == "standalone":
         create(run, db, params["address"], params["election_timer"], aside)
     else:
@@ -55,7 +52,7 @@ def _make_file(run: Run, db: Database, member: dict[str, Any], params: Row, chec
 
 
 def _check_new_file(db: Database, member: Row, params: Row) -> None:
-    """Refuse to make a database file that would lose data or split the database, or from a damaged backup."""
+    """Refuse to make a database file that would lose data or split the database."""
     if member["storage"] in ("clustered", "broken"):
         raise ClusterError(
             f"{db.file} is {member['storage']} ({member['detail'] or member['cid']}); it stays unchanged."
@@ -65,13 +62,6 @@ def _check_new_file(db: Database, member: Row, params: Row) -> None:
             f"{db.file}: no {_wanted_storage(params)} database exists. Set 'join' to join a cluster, "
             "or 'create' if none exists yet; a second cluster would split the database."
         )
-    if params["backup"] and not params["join"]:
-        if member["storage"] == "standalone":
-            raise ClusterError(
-                f"{db.file} already exists. Move away the database that the new cluster should not use.",
-                option="backup",
-            )
-        read_backup(params["backup"], db.name)
 
 
 def keep(run: Run, db: Database, member: dict[str, Any], params: Row, check_mode: bool) -> dict[str, Any]:

@@ -16,7 +16,7 @@ import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
-_PREFIXES = (".making-", ".replacing-", ".restoring-")
+_PREFIXES = (".making-", ".replacing-")
 
 
 @contextmanager

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module ovsdb_backup on running servers, and internal_ovsdb_member, which creates databases from its backups."""
+"""The module ovsdb_backup on running servers, and the steps with which the restore playbook opens its backups."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def files(host: DatabaseHost) -> list[str]:
 
 
 def restore(host: DatabaseHost, backup: str, **args: Any) -> Result:
-    return host.module("internal_ovsdb_member", create=True, backup=backup, data_directory=str(host.directory), **args)
+    return host.module("internal_ovsdb_file", contents=backup, data_directory=str(host.directory), **args)
 
 
 def mode(path: Path | str) -> int:
@@ -159,14 +159,16 @@ def test_invalid_backup_is_not_restored(host: DatabaseHost, other: DatabaseHost,
     for check in (True, False):
         assert said in restore(other, str(given), fails="cluster_error", check=check)["msg"]
     assert os.listdir(other.directory) == ["given"]
+    assert said in restore(host, str(given), fails="cluster_error", unit="server")["msg"]
+    assert set(host.rows("Logical_Switch")) == {"web"}, "the server has not stopped"
 
 
 def test_restore_as_a_standalone_database(host: DatabaseHost, other: DatabaseHost) -> None:
     host.insert("web", "db")
     backup = back_up(host)
-    assert restore(other, backup["file"], check=True)["action"] == "created"
+    assert restore(other, backup["file"], check=True)["action"] == "replaced"
     assert os.listdir(other.directory) == []
-    assert restore(other, backup["file"])["action"] == "created"
+    assert restore(other, backup["file"])["action"] == "replaced"
     assert mode(other.file) == 0o600
     assert os.listdir(other.directory) == [other.file.name]
     assert restore(other, backup["file"])["changed"] is False
@@ -196,9 +198,10 @@ def test_restore_from_a_member_to_a_new_cluster(directory: Path, other: Database
     finally:
         for host in hosts:
             host.stop()
-    restored = restore(other, backup["file"], address=other.raft, election_timer=2000)
-    assert restored["action"] == "created"
-    assert restore(other, backup["file"], address=other.raft)["changed"] is False
+    assert restore(other, backup["file"])["action"] == "replaced"
+    first_member = {"create": True, "address": other.raft, "data_directory": str(other.directory)}
+    assert other.module("internal_ovsdb_member", election_timer=2000, **first_member)["action"] == "created"
+    assert other.module("internal_ovsdb_member", **first_member)["changed"] is False
     other.start()
     wait_for(lambda: other.leads, "the new cluster has a leader")
     wait_for(lambda: "Election timer: 2000" in other.status(), "the leader has committed the election timer")
@@ -211,10 +214,10 @@ def test_existing_database_remains(host: DatabaseHost, other: DatabaseHost) -> N
     backup = back_up(host)["file"]
     other.file.write_bytes(host.file.read_bytes())
     assert restore(other, backup)["changed"] is False
-    assert (
-        "Move away the database that the new cluster should not use"
-        in restore(other, backup, address=other.raft, fails="cluster_error")["msg"]
-    )
+    host.insert("db")
+    newer = host.file.read_bytes()
+    other.file.write_bytes(newer)
+    assert Path(restore(other, backup)["moved"]).read_bytes() == newer
     southbound = host.directory / "OVN_Southbound.gz"
     shutil.copy(backup, southbound)
     assert (

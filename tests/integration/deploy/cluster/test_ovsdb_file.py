@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import shutil
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
@@ -103,7 +104,8 @@ def test_rolled_back_write_is_not_restored(hosts: list[DatabaseHost], other: Dat
     for host in hosts:
         host.stop()
     assert b'"alone"' in first.file.read_bytes(), "the file still contains the write"
-    put(other, contents=str(first.file))
+    shutil.copy(first.file, other.file)
+    put(other, contents=str(other.file))
     other.start()
     assert set(other.rows("Logical_Switch")) == {"web", "db"}
 
@@ -143,7 +145,8 @@ def test_server_is_stopped_by_its_unit(directory: Path, monkeypatch: pytest.Monk
 
 
 def test_invalid_files(hosts: list[DatabaseHost], other: DatabaseHost) -> None:
-    member = str(hosts[0].file)
+    assert "is not a complete backup" in put(other, contents=str(hosts[0].file), fails="cluster_error")["msg"]
+    member = str(shutil.copy(hosts[0].file, other.directory / "ovnsb_db.db"))
     assert (
         "is the file of a member of OVN_Northbound, not of OVN_Southbound"
         in put(other, database="OVN_Southbound", contents=member, fails="cluster_error")["msg"]
