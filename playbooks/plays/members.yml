@@ -108,8 +108,9 @@
             - inventory_hostname not in __ovn_steps.aside[item.0.key]
 
         - name: Move the files of removed members aside
-          northbound.ovn.internal_ovsdb_file:
+          northbound.ovn.internal_ovsdb_member:
             database: "{{ item.key }}"
+            state: discarded
           loop: *aside
           loop_control: *label
           when: inventory_hostname in item.value

@@ -1,7 +1,8 @@
 ---
 - name: Move the database files of c2 and c3 aside
-  northbound.ovn.internal_ovsdb_file:
+  northbound.ovn.internal_ovsdb_member:
     database: "{{ item.1.database }}"
+    state: discarded
     unit: "{{ item.1.unit }}"
   loop: "{{ ['c2', 'c3'] | product(lab_databases) }}"
   loop_control:
@@ -9,8 +10,9 @@
   delegate_to: "{{ item.0 }}"
 
 - name: Convert the databases of c1 to standalone ones
-  northbound.ovn.internal_ovsdb_file:
+  northbound.ovn.internal_ovsdb_member:
     database: "{{ item.database }}"
+    state: replaced
     contents: /var/lib/ovn/ovn{{ item.socket }}_db.db
     unit: "{{ item.unit }}"
   loop: "{{ lab_databases }}"

@@ -32,8 +32,9 @@
       changed_when: true
 
     - name: Move the database of the backup server aside
-      northbound.ovn.internal_ovsdb_file:
+      northbound.ovn.internal_ovsdb_member:
         database: "{{ item.name }}"
+        state: discarded
         unit: "{{ item.unit }}"
       loop: "{{ __ovn_databases_databases }}"
       loop_control:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the module internal_ovsdb_member does: create or join a cluster and set the listeners, or leave it."""
+"""Create or join a cluster and set the listeners, or leave the cluster."""
 
 from __future__ import annotations
 

@@ -50,7 +50,8 @@ def files(host: DatabaseHost) -> list[str]:
 
 
 def restore(host: DatabaseHost, backup: str, **args: Any) -> Result:
-    return host.module("internal_ovsdb_file", contents=backup, data_directory=str(host.directory), **args)
+    args |= {"state": "replaced", "contents": backup, "data_directory": str(host.directory)}
+    return host.module("internal_ovsdb_member", **args)
 
 
 def mode(path: Path | str) -> int:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module internal_ovsdb_file with the files of lost clusters, and with backups."""
+"""The internal_ovsdb_member module replaces or discards the files of lost clusters."""
 
 from __future__ import annotations
 
@@ -39,7 +39,11 @@ def _other(directory: Path) -> Iterator[DatabaseHost]:
 
 
 def put(host: DatabaseHost, **args: Any) -> Result:
-    return host.module("internal_ovsdb_file", data_directory=str(host.directory), **args)
+    return host.module("internal_ovsdb_member", state="replaced", data_directory=str(host.directory), **args)
+
+
+def discard(host: DatabaseHost, **args: Any) -> Result:
+    return host.module("internal_ovsdb_member", state="discarded", data_directory=str(host.directory), **args)
 
 
 def databases(host: DatabaseHost) -> list[str]:
@@ -72,10 +76,10 @@ def test_data_of_the_last_member_is_kept(hosts: list[DatabaseHost]) -> None:
         (there.term, there.index) <= (log.term, log.index) for there in (read_log(str(host.file)) for host in lost)
     )
     for host in lost:
-        assert put(host, check=True)["action"] == "removed"
-        assert Path(put(host)["moved"]).exists()
+        assert discard(host, check=True)["action"] == "removed"
+        assert Path(discard(host)["moved"]).exists()
         assert not host.file.exists()
-        assert put(host)["changed"] is False
+        assert discard(host)["changed"] is False
 
 
 @pytest.mark.slow
@@ -136,9 +140,10 @@ def test_server_is_stopped_by_its_unit(directory: Path, monkeypatch: pytest.Monk
     systemctl.write_text(f"#!/bin/sh\nexec {program('ovs-appctl')} -t {host.control} exit\n")
     systemctl.chmod(0o755)
     monkeypatch.setenv("PATH", str(directory), prepend=":")
+    assert "Set the option 'unit' to its systemd unit" in discard(host, fails="cluster_error")["msg"]
     # This also works if the file no longer exists.
     host.file.unlink()
-    removed = put(host, unit="server")
+    removed = discard(host, unit="server")
     assert (removed["action"], "moved" in removed) == ("removed", False)
     wait_for(lambda: not host.control.exists(), "the server has stopped")
     host.stop()
