@@ -16,8 +16,7 @@ description:
   - With O(remotes), the other members are queried as well, and RV(problems) reports differences between them.
   - The leader receives messages from every running member. A follower receives messages only from the leader, so it
     knows only whether the other members are connected. Prefer the leader's result.
-  - M(northbound.ovn.internal_ovsdb_member_info) also reads the database files of a host, and works while no
-    server is running.
+  - The C(northbound.ovn.health) playbook checks all members of a deployment, including stopped ones.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -60,7 +59,6 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._database
 seealso:
-  - module: northbound.ovn.internal_ovsdb_member_info
   - module: northbound.ovn.ovsdb_cluster_member
   - module: northbound.ovn.ovsdb_election_timer
   - module: northbound.ovn.ovsdb_schema

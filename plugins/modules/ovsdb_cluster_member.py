@@ -18,14 +18,13 @@ description:
     members would have no majority. A leader hands over the leadership first.
   - To remove a server, run the module on all running members. The leader removes the server, since only the leader
     knows which servers respond; the others wait until it is removed.
-  - The database file of a member that has left cannot be used again. M(northbound.ovn.internal_ovsdb_member) with
-    V(state=absent) also leaves, then stops the server and moves the file aside. To join a cluster, use
-    M(northbound.ovn.internal_ovsdb_member), too.
+  - The database file of a member that has left cannot be used again. In a deployment of this collection, run the
+    C(northbound.ovn.remove_member) playbook instead, which also stops the server and moves the file aside.
 author:
   - The northbound.ovn authors (@northbound)
 options:
   state:
-    description: Only V(absent) is supported. To add members, use M(northbound.ovn.internal_ovsdb_member).
+    description: Only V(absent) is supported. To add members, run the C(northbound.ovn.add_member) playbook.
     type: str
     choices: [absent]
     default: absent
@@ -59,7 +58,6 @@ attributes:
     details: Only the leader predicts the removal of a dead server.
 seealso:
   - module: northbound.ovn.ovsdb_cluster_info
-  - module: northbound.ovn.internal_ovsdb_member
 """
 
 EXAMPLES = r"""

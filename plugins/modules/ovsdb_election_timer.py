@@ -17,6 +17,8 @@ description:
     If it does not arrive, they fail with a message that names the leader. If the leader changes in the meantime, the
     new leader continues.
   - The default of 1 second is too short for a server with a large database, which can be busy for longer.
+  - The P(northbound.ovn.ovn_databases#role) role sets the timer of its own clusters, from
+    C(ovn_databases_election_timer).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -35,9 +37,6 @@ attributes:
   check_mode:
     details: Only the leader predicts a change.
 seealso:
-  - module: northbound.ovn.internal_ovsdb_member
-    description: Sets the election timer when it creates a cluster, and maintains the value afterward. The
-      P(northbound.ovn.ovn_databases#role) role uses that module.
   - module: northbound.ovn.ovsdb_cluster_info
 """
 

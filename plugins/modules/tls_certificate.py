@@ -56,9 +56,8 @@ options:
     description:
       - Whether the certificate grants access to the Northbound and the interconnection databases. Set V(false) for a
         chassis.
-      - If the servers of these databases trust the CA certificate that M(northbound.ovn.internal_tls_restricted_ca)
-        writes, they
-        reject certificates that do not grant this access.
+      - The database servers of the P(northbound.ovn.ovn_databases#role) role reject certificates that do not grant
+        this access.
     type: bool
     default: true
   days:
@@ -69,7 +68,6 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
 seealso:
   - module: northbound.ovn.tls_info
-  - module: northbound.ovn.internal_tls_restricted_ca
 """
 
 EXAMPLES = r"""
