@@ -3,6 +3,7 @@ minor_changes:
   - Every warning and every finding of ``health`` has a stable code, which is printed after its message. Modules and the report of ``health`` return the code,
     object, message and remedy in ``diagnostics``. See ``docs/reference/warnings.md``.
   - The ``accept_warnings`` option of the modules, and the ``ovn_accept_warnings`` variable of the roles and playbooks, accept warnings by code and object.
+    An unknown code causes a warning.
   - Warnings that differ only in their object share a line, and a task prints at most ten lines for one code. ``apply`` and ``drift`` start each warning with
     its owner.
   - network - The summary shows a renamed subnet or security group in one line.

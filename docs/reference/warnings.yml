@@ -1,6 +1,9 @@
 ---
 # The codes of all warnings and health findings. A code never changes.
 # tools/warning-codes generates the lists in warnings.md and plugins/module_utils/_base/acceptable_codes.py from this file.
+- title: All tasks
+  codes:
+    accepted_code_unknown: The list of accepted warnings has a code that does not exist or cannot be accepted.
 - title: Rows and documents
   codes:
     acl_drops_nothing: An ACL matches only packets that OVN always allows.

@@ -66,7 +66,8 @@ class ActionModule(ActionBase):
             arguments["play"] = Play.of_task(self, variables)
         acceptance = read_acceptance(variables, self._templar)
         planned = plan(options["name"], **arguments)
-        warnings = ShownWarnings.of(map(Diagnostic._make, planned.pop("warnings", ())), acceptance)
+        found = map(Diagnostic._make, planned.pop("warnings", ()))
+        warnings = ShownWarnings.of([*acceptance.warnings, *found], acceptance)
         notes = [*planned.get("notes", ()), *warnings.accepted]
         if notes and is_read_by_people() and not self._task.no_log:
             # at once, since each call passes a queue between processes

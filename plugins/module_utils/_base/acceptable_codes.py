@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 ACCEPTABLE_CODES = (
+    "accepted_code_unknown",
     "acl_drops_nothing",
     "address_means_subnet",
     "address_not_in_port_security",

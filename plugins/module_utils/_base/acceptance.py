@@ -33,8 +33,9 @@ class Acceptance:
     """The list of accepted warnings.
 
     :param entries: the user's list. A string lists codes, separated by commas.
-    :param option: the name of the list, for errors.
-    :raises InvalidValue: an entry is malformed, or its code is unknown or cannot be accepted.
+    :param option: the name of the list, for messages.
+    :ivar warnings: one for each entry whose code is unknown. Such an entry accepts nothing.
+    :raises InvalidValue: an entry is malformed.
     """
 
     def __init__(self, entries: Any, option: str) -> None:
@@ -42,7 +43,9 @@ class Acceptance:
             entries = entries.replace(",", " ").split()
         if not isinstance(entries or [], Sequence):
             raise InvalidValue(f"{entries!r:.80} is not a list", option=option, remedy=f"for each entry, {_FORMS}")
-        self._entries = [_read_entry(entry, option) for entry in entries or []]
+        listed = [_read_entry(entry, option) for entry in entries or []]
+        self._entries = [entry for entry in listed if entry.code in ACCEPTABLE_CODES]
+        self.warnings = [_unknown_code(entry.code, option) for entry in listed if entry.code not in ACCEPTABLE_CODES]
 
     def covers(self, warning: Diagnostic) -> bool:
         """Whether the user has accepted a warning."""
@@ -53,7 +56,6 @@ def _read_entry(entry: Any, option: str) -> Accepted:
     fields = entry if isinstance(entry, Mapping) else {"code": entry}
     if not isinstance(fields.get("code"), str) or not fields.keys() <= set(Accepted._fields):
         raise InvalidValue(f"{entry!r:.80} is not a valid entry", option=option, remedy=_FORMS)
-    _check_code(fields["code"], option)
     if "object" not in fields:
         return Accepted(fields["code"])
     if not isinstance(fields["object"], (str, int)) or fields["object"] == "":
@@ -65,10 +67,9 @@ def _read_entry(entry: Any, option: str) -> Accepted:
     return Accepted(fields["code"], str(fields["object"]))
 
 
-def _check_code(code: str, option: str) -> None:
-    if code in ACCEPTABLE_CODES:
-        return
-    remedy = "errors, problems and interruptions cannot be accepted; docs/reference/warnings.md lists the codes"
+def _unknown_code(code: str, option: str) -> Diagnostic:
+    remedy = "remove it; errors, problems and interruptions cannot be accepted"
     if similar := difflib.get_close_matches(code.lower(), ACCEPTABLE_CODES, 1, 0.8):
         remedy = f"did you mean {similar[0]}?"
-    raise InvalidValue(f"{code!r:.80} is not the code of a warning that you can accept", option=option, remedy=remedy)
+    message = f"{code!r:.80} is not the code of a warning that you can accept"
+    return Diagnostic("accepted_code_unknown", option, message, remedy)

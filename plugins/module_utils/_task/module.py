@@ -198,15 +198,17 @@ class _Module(WarningModule, KeyPathModule):
         }
 
     def read_accepted_warnings(self) -> None:
-        """Read `accept_warnings`, and fail if an entry is wrong."""
+        """Read `accept_warnings`, and fail if an entry is malformed."""
         if not self.params.get("accept_warnings"):
             return
         from .._base.acceptance import Acceptance
 
         try:
-            self.is_accepted = Acceptance(self.params["accept_warnings"], "accept_warnings").covers
+            acceptance = Acceptance(self.params["accept_warnings"], "accept_warnings")
         except InvalidValue as e:
             self.fail_json(msg=e.message, failure=e.failure())
+        self.is_accepted = acceptance.covers
+        self.diagnostics += acceptance.warnings
 
     def refuse_repeated_keys(self) -> None:
         """Fail if the conversion of a document has lost a value."""

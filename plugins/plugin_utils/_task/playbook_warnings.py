@@ -45,7 +45,7 @@ class ShownWarnings(NamedTuple):
 
 
 def read_acceptance(variables: dict[str, Any], templar: Any) -> Acceptance:
-    """Return the warnings that a task's variables accept. A wrong entry fails the task."""
+    """Return the warnings that a task's variables accept. A malformed entry fails the task."""
     try:
         return Acceptance(TaskSettings(variables, templar.template).get(VARIABLE), VARIABLE)
     except InvalidValue as e:

@@ -349,7 +349,8 @@ def test_peers_in_one_run(repository: Repository) -> None:
     accepted = [{"code": "peer_not_consented", "object": "east"}, "dns_without_edns"]
     repository.play("apply", "--check", ovn_owner="east", ovn_accept_warnings=accepted)
     assert "1 accepted warning: peer_not_consented" in repository.answer
-    repository.play("apply", ovn_accept_warnings="peer_not_consent", fails="did you mean peer_not_consented?")
+    output = repository.play("apply", "--check", ovn_accept_warnings="peer_not_consent", warns="ovn_accept_warnings: ")
+    assert output.count("did you mean peer_not_consented? [accepted_code_unknown]") == 1
     assert "waits for" not in repository.play("apply")
     assert {"east-to-peer:west", "west-to-peer:east"} <= repository.names("Logical_Router_Port")
 

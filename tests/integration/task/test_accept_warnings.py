@@ -51,6 +51,15 @@ def test_accepted_by_object(nb: Ovsdb) -> None:
 @pytest.mark.parametrize(
     ("code", "says"), [("unknown_keys", "did you mean unknown_key?"), ("interruption", "cannot be accepted")]
 )
-def test_wrong_code_changes_nothing(nb: Ovsdb, code: str, says: str) -> None:
-    assert apply(nb, [code], fails=says)["failure"]["code"] == "invalid_value"
+def test_unknown_code_warns(nb: Ovsdb, code: str, says: str) -> None:
+    result = apply(nb, [code])
+    about_the_entry, about_the_switches = printed_warnings(result)
+    assert about_the_entry.startswith(f"accept_warnings: '{code}' is not the code of a warning")
+    assert about_the_entry.endswith(f"{says} [accepted_code_unknown]")
+    assert about_the_switches.endswith("[unknown_key]")
+    assert len(nb.rows("Logical_Switch")) == 2
+
+
+def test_malformed_entry_changes_nothing(nb: Ovsdb) -> None:
+    assert apply(nb, [{"unknown_key": "web"}], fails="write CODE or")["failure"]["code"] == "invalid_value"
     assert nb.rows("Logical_Switch") == []

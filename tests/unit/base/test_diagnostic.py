@@ -60,7 +60,22 @@ def test_acceptance(entries, is_accepted: bool) -> None:
         (["unknwon_key"], "did you mean unknown_key?"),
         (["invalid_value"], "is not the code of a warning"),
         (["interruption"], "interruptions cannot be accepted"),
-        (["no_quorum"], "is not the code of a warning that you can accept"),
+        ([{"code": "no_quorum", "object": "c1"}], "is not the code of a warning that you can accept"),
+    ],
+)
+def test_unknown_code_warns_and_accepts_nothing(entries, says: str) -> None:
+    acceptance = Acceptance([*entries, "unknown_key"], "accept_warnings")
+    (warning,) = acceptance.warnings
+    assert (warning.code, warning.object) == ("accepted_code_unknown", "accept_warnings")
+    assert says in warning.text
+    assert acceptance.covers(WARNING)
+    for code in ("unknwon_key", "invalid_value", "interruption", "no_quorum"):
+        assert not acceptance.covers(Diagnostic(code, "c1", "is wrong"))
+
+
+@pytest.mark.parametrize(
+    ("entries", "says"),
+    [
         ([{"code": "unknown_key", "object": None}], "must be a name"),
         ([{"code": "unknown_key", "object": ""}], "must be a name"),
         ([{"code": "unknown_key", "objekt": "shop"}], "is not a valid entry"),
