@@ -86,21 +86,19 @@ def _written_result(rule: RuleRecord, acls: list[Row]) -> dict[str, Any]:
         "peers": end_texts(rule.ends),
         "except": end_texts(rule.excepted),
         "text": packets_text(rule, {}),
-        "log": any(acl["log"] for acl in acls if rule.is_refusal or acl["action"] not in STOPS),
+        "log": any(acl["log"] for acl in acls if rule.denies or acl["action"] not in STOPS),
         "stateless": any(acl["action"] == "allow-stateless" for acl in acls),
     }
 
 
 def _written_rules(acls: list[Row]) -> list[dict[str, Any]]:
-    """Return each rule once whose ACLs do not show it. In each direction, the refusals come first, since they win."""
+    """Return each rule once whose ACLs do not show it. In each direction, the deny rules come first, since they win."""
     by_rule: dict[RuleRecord, list[Row]] = {}
     for acl in acls:
         rule = marked_rule(acl)
         if rule:
             by_rule.setdefault(rule, []).append(acl)
-    rules = sorted(
-        by_rule, key=lambda rule: (DIRECTIONS.index(rule.direction), not rule.is_refusal, rule_text(rule, {}))
-    )
+    rules = sorted(by_rule, key=lambda rule: (DIRECTIONS.index(rule.direction), not rule.denies, rule_text(rule, {})))
     return [_written_result(rule, by_rule[rule]) for rule in rules]
 
 
@@ -300,7 +298,7 @@ class SwitchRules:
     def _dropping_acls(self) -> Iterator[tuple[Row, set[Switch]]]:
         """Return the ACLs that drop or reject packets, each with the switches in which it applies.
 
-        A refusal of a network filters only the members of its group, which the default deny concerns anyway. So does
+        A deny rule of a network filters only the members of its group, which the default deny concerns anyway. So does
         its rule for DNS queries.
         """
         scope = self._scope

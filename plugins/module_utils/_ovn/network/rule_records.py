@@ -70,7 +70,7 @@ class RuleRecord(NamedTuple):
     subnets_are_addresses: bool = False
 
     @property
-    def is_refusal(self) -> bool:
+    def denies(self) -> bool:
         """Whether it drops or rejects."""
         return self.action != "allow"
 

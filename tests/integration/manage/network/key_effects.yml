@@ -80,7 +80,7 @@ EndKeys:
   workloads: {losses: [RULE_LIMITS], interruptions: []}
 RuleKeys:
   direction: {losses: [RULE_LIMITS], interruptions: []}
-  action: {losses: [REFUSALS], interruptions: []}
+  action: {losses: [DENY_RULES], interruptions: []}
   protocol: {losses: [RULE_LIMITS], interruptions: []}
   ports: {losses: [RULE_LIMITS], interruptions: []}
   type: {losses: [RULE_LIMITS], interruptions: []}

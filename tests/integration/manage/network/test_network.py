@@ -644,7 +644,7 @@ def test_route_of_document_is_open(site: Networks) -> None:
     site.apply(network)
 
 
-def test_undo_warns_only_of_a_refusal_that_goes(site: Networks) -> None:
+def test_undo_warns_only_of_a_deny_rule_that_goes(site: Networks) -> None:
     groups = {"db": [{"direction": "ingress"}, {"direction": "ingress", "action": "drop", "from": {"group": "web"}}]}
     site.apply(shop(backup=True))
     site.apply(shop(security_groups=groups, backup=True))

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The borders of networks hold for all packets: refusals, the links of peers, and the uplinks of strangers.
+"""The borders of networks hold for all packets: deny rules, the links of peers, and the uplinks of strangers.
 
 What may arrive follows from the options, and from the addresses in the result. NETWORK_SEEDS sets the number of random
 networks for each property. A proof takes seconds, so each network gets one for only one IP version.
@@ -139,7 +139,7 @@ def remove_policies(site: Site, router: str, part_of_match: str) -> None:
     site.nb.ctl("--wait=sb", "remove", "Logical_Router", router, "policies", *chosen)
 
 
-# Nothing that a refusal names arrives.
+# Nothing that a deny rule names arrives.
 
 HUB: Row = {
     "name": "hub",
@@ -193,7 +193,7 @@ def random_word(chance: random.Random) -> Any:
     )
 
 
-def random_refusal(chance: random.Random, direction: str) -> Row:
+def random_deny_rule(chance: random.Random, direction: str) -> Row:
     rule: Row = {"direction": direction, "action": chance.choice(["drop", "reject"])}
     if chance.random() < 0.85:
         rule["from" if direction == "ingress" else "to"] = [random_word(chance), random_word(chance)]
@@ -207,7 +207,7 @@ def random_refusal(chance: random.Random, direction: str) -> Row:
 def random_lab(chance: random.Random) -> Row:
     groups = {}
     for group in ("red", "blue"):
-        groups[group] = [random_refusal(chance, "ingress"), random_refusal(chance, "egress")]
+        groups[group] = [random_deny_rule(chance, "ingress"), random_deny_rule(chance, "egress")]
     groups["open"] = OPEN
     groups["fast"] = [{**rule, "stateful": False} for rule in OPEN]
     members = {}
@@ -216,7 +216,7 @@ def random_lab(chance: random.Random) -> Row:
     return lab(groups, members, chance.choice(["nat", "routed", "none"]), uses_sql=chance.random() < 0.5)
 
 
-class Refusal:
+class DenyRule:
     """A rule that drops or rejects, with the addresses that its words stand for."""
 
     def __init__(self, network: Created, group: str, rule: Row) -> None:
@@ -252,9 +252,9 @@ class Refusal:
         return bool(self.named & addresses) and (not self.ports or self.ports[0] in ports)
 
 
-def refusals_of(network: Created) -> Iterator[Refusal]:
+def deny_rules_of(network: Created) -> Iterator[DenyRule]:
     for group, rules in network.options["security_groups"].items():
-        yield from (Refusal(network, group, rule) for rule in rules if "action" in rule)
+        yield from (DenyRule(network, group, rule) for rule in rules if "action" in rule)
 
 
 def refused_packets(network: Created, hub: Created, release: str) -> Iterator[Packets]:
@@ -262,35 +262,35 @@ def refused_packets(network: Created, hub: Created, release: str) -> Iterator[Pa
     if release < "25.03":
         # a limit in docs/reference/networks.md
         unless.append(f"udp.src == 53 && (udp.dst > 32767 || {among('dst', IPSet(ON_LINK))})")
-    for refusal in refusals_of(network):
-        for member in refusal.members:
-            for packets in _refused_at(member, refusal, network, hub):
-                yield packets._replace(received=f"{packets.received} && {refusal.service}", unless=unless)
+    for deny_rule in deny_rules_of(network):
+        for member in deny_rule.members:
+            for packets in _denied_at(member, deny_rule, network, hub):
+                yield packets._replace(received=f"{packets.received} && {deny_rule.service}", unless=unless)
 
 
-def _refused_at(member: str, refusal: Refusal, network: Created, hub: Created) -> Iterator[Packets]:
+def _denied_at(member: str, deny_rule: DenyRule, network: Created, hub: Created) -> Iterator[Packets]:
     others = [name for name in network.workloads if name != member]
-    named_in_ipv6 = [name for name in others if of_version(network.addresses([name]), 6) & refusal.named]
+    named_in_ipv6 = [name for name in others if of_version(network.addresses([name]), 6) & deny_rule.named]
     # The proof lets a physical router forward link-local and multicast packets.
     not_returned = "inport == {" + ", ".join(f'"{port}"' for port in (*network.ports(), *ROUTER_PORTS)) + "}"
-    if refusal.is_ingress:
+    if deny_rule.is_ingress:
         own = among("dst", network.addresses([member]) | IPSet(network.workloads[member].get("routes", ())))
         on_link = among("dst", IPSet(ON_LINK))
         accepted = f"({own} || ({on_link} && {not_returned}))"
         for version in (4, 6):
-            yield Packets(version, others, [member], among("src", refusal.named), accepted)
-            yield Packets(version, LOCALNETS, [member], among("src", refusal.named), f"({own} || {on_link})")
-            yield Packets(version, hub.ports(), [member], received=among("src", refusal.named))
+            yield Packets(version, others, [member], among("src", deny_rule.named), accepted)
+            yield Packets(version, LOCALNETS, [member], among("src", deny_rule.named), f"({own} || {on_link})")
+            yield Packets(version, hub.ports(), [member], received=among("src", deny_rule.named))
         yield Packets(6, named_in_ipv6, [member], f"ip6.src == {LINK_LOCAL}", not_returned)
         return
     for version in (4, 6):
-        yield Packets(version, [member], [*others, *hub.ports(), *LOCALNETS], received=among("dst", refusal.named))
+        yield Packets(version, [member], [*others, *hub.ports(), *LOCALNETS], received=among("dst", deny_rule.named))
     yield Packets(6, [member], named_in_ipv6, received=f"ip6.dst == {LINK_LOCAL} && {not_returned}")
 
 
 def allowed_packets(network: Created, hub: Created) -> Iterator[Packets]:
-    """Yield the connections between workloads that no refusal names, by each address of their receiver."""
-    refusals = [*refusals_of(network)]
+    """Yield the connections between workloads that no deny rule names, by each address of their receiver."""
+    deny_rules = [*deny_rules_of(network)]
     senders = network.in_subnets(["apps", "back"])
     ways = [(network, listener) for listener in network.listeners()]
     if network.options["peers"]["hub"]["load_balancers"]:
@@ -304,26 +304,26 @@ def allowed_packets(network: Created, hub: Created) -> Iterator[Packets]:
         if sender in way.backends or "fast" in network.workloads[sender]["groups"]:
             continue
         for address in way.addresses:
-            if not _is_named(refusals, network, sender, address, owner, way):
+            if not _is_named(deny_rules, network, sender, address, owner, way):
                 source = of_version(network.addresses([sender]), address.version)
                 sent = f"{among('src', source)} && {among('dst', IPSet([address]))} && tcp.dst == {way.port}"
                 yield Packets(address.version, [sender], way.backends, sent, f"tcp.dst == {way.backend_port}")
 
 
 def _is_named(
-    refusals: list[Refusal], network: Created, sender: str, address: IPAddress, owner: Created, way: Listener
+    deny_rules: list[DenyRule], network: Created, sender: str, address: IPAddress, owner: Created, way: Listener
 ) -> bool:
     targets = of_version(owner.addresses(way.backends), address.version) | IPSet([address])
     sources = network.addresses([sender])
     if address not in network.cidrs(["apps", "back"]):
         sources |= network.addresses([sender], "floating_ips") | IPSet(network.result["uplink"]["addresses"])
-    for refusal in refusals:
-        if refusal.is_ingress:
-            applies = not set(way.backends).isdisjoint(refusal.members)
-            is_named = refusal.names(of_version(sources, address.version), way.backend_port)
+    for deny_rule in deny_rules:
+        if deny_rule.is_ingress:
+            applies = not set(way.backends).isdisjoint(deny_rule.members)
+            is_named = deny_rule.names(of_version(sources, address.version), way.backend_port)
         else:
-            applies = sender in refusal.members
-            is_named = refusal.names(targets, way.port, way.backend_port)
+            applies = sender in deny_rule.members
+            is_named = deny_rule.names(targets, way.port, way.backend_port)
         if applies and is_named:
             return True
     return False
@@ -332,7 +332,7 @@ def _is_named(
 @pytest.mark.generated
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.slow
-def test_refusals_hold_on_every_way(site: Site, seed: int) -> None:
+def test_deny_rules_hold_on_every_way(site: Site, seed: int) -> None:
     hub = Created(site, HUB)
     network = Created(site, random_lab(random.Random(seed)))
     arrivals = Arrivals(site.sb, version=4 if seed % 2 else 6)
@@ -341,7 +341,7 @@ def test_refusals_hold_on_every_way(site: Site, seed: int) -> None:
 
 
 def guarded_lab() -> Row:
-    """Return a network in which each guard of the refusals is needed."""
+    """Return a network in which each guard of the deny rules is needed."""
     named = [{"workload": "a1"}, {"workload": "b2"}, {"addresses": ["10.9.0.11", "fd00:9::11"]}]
     groups = {
         "red": [*OPEN, {"direction": "egress", "action": "reject", "to": named}],
@@ -351,7 +351,7 @@ def guarded_lab() -> Row:
 
 
 @pytest.mark.nightly
-def test_refusals_need_their_guards(site: Site) -> None:
+def test_deny_rules_need_their_guards(site: Site) -> None:
     hub = Created(site, HUB)
     network = Created(site, guarded_lab())
 
@@ -371,7 +371,7 @@ def test_refusals_need_their_guards(site: Site) -> None:
 
 
 @pytest.mark.slow
-def test_refusals_with_real_packets(site: Site) -> None:
+def test_deny_rules_with_real_packets(site: Site) -> None:
     """The workload a2 runs on the gateway, where the router of the hub applies its load balancer."""
     Created(site, HUB)
     network = Created(site, guarded_lab())

@@ -198,7 +198,12 @@ LOOKALIKES = {
         }
     ],
 }
-REFUSAL = {"direction": "egress", "action": "reject", "to": ["10.0.0.0/8", {"workload": "db-1"}], "except": "10.2.0.9"}
+DENY_RULE = {
+    "direction": "egress",
+    "action": "reject",
+    "to": ["10.0.0.0/8", {"workload": "db-1"}],
+    "except": "10.2.0.9",
+}
 HUB = {
     "name": "hub",
     "subnets": {"main": {"cidr": "10.50.0.0/24"}},
@@ -207,10 +212,10 @@ HUB = {
     "peers": {"shop": {"cidr": "10.0.0.0/14", "load_balancers": ["cache"]}},
 }
 CACHE = {"port": 6379, "subnet": "web", "address": "10.1.0.80", "to": {"group": "web"}}
-# BANK with refusals, routes, names and a peer.
+# BANK with deny rules, routes, names and a peer.
 GUARDED = {
     "security_groups/guard": [
-        {**REFUSAL, "log": True},
+        {**DENY_RULE, "log": True},
         {"direction": "ingress", "action": "drop", "protocol": "tcp", "ports": [80], "from": {"group": "db"}},
         {"direction": "egress", "to": "internet", "except": "203.0.113.0/24"},
     ],
@@ -363,7 +368,7 @@ def test_edits_and_their_rollbacks(site: Networks) -> None:
 
 
 @pytest.mark.slow
-def test_edits_of_refusals_routes_and_peers(site: Networks) -> None:
+def test_edits_of_deny_rules_routes_and_peers(site: Networks) -> None:
     guarded = edited(BANK, GUARDED)
     run(site, HUB)
     created = run(site, guarded)["changes"]

@@ -431,18 +431,18 @@ def test_random_slips(site: Networks, seed: int) -> None:
     assert min(seen["refused"], seen["changed"]) >= 2, seen
 
 
-def test_refusal_in_other_words_is_no_loss(nb: Ovsdb, sb: Ovsdb) -> None:
+def test_deny_rule_in_other_words_is_no_loss(nb: Ovsdb, sb: Ovsdb) -> None:
     add_site(sb)
     site = Networks(nb, sb)
 
-    def refusing(end: dict[str, str]) -> dict[str, Any]:
+    def denying(end: dict[str, str]) -> dict[str, Any]:
         rules = [{"direction": "egress"}, {"direction": "egress", "action": "drop", "to": end}]
         return shop(security_groups={"web": rules})
 
-    site.apply(refusing({"group": "db"}))
+    site.apply(denying({"group": "db"}))
     for end in ({"workload": "db-1"}, {"subnet": "db"}):
-        assert not warning_texts(site.apply(refusing(end)), without=UNUSABLE)
-    assert "narrows" in warning_texts(site.apply(refusing({"group": "db"})), without=UNUSABLE)[0]
+        assert not warning_texts(site.apply(denying(end)), without=UNUSABLE)
+    assert "narrows" in warning_texts(site.apply(denying({"group": "db"})), without=UNUSABLE)[0]
 
 
 def test_few_workloads_go_without_a_limit(site: Networks) -> None:

@@ -47,12 +47,12 @@ _REMEDIES = {
 }
 
 
-def refusal_of(step: Optional[TraceStep]) -> Optional[RuleRecord]:
+def deny_rule_of(step: Optional[TraceStep]) -> Optional[RuleRecord]:
     """Return the rule that drops or rejects, if a step has one of its ACLs."""
     if step is None or step.rule is None or step.rule.table != "ACL":
         return None
     rule = marked_rule(step.rule.columns)
-    return rule if rule and rule.is_refusal else None
+    return rule if rule and rule.denies else None
 
 
 def in_words_of_network(
@@ -63,9 +63,9 @@ def in_words_of_network(
         return None
     network = last.rule.owner
     cause = replace(cause, seen=_seen(last, last.rule))
-    refusal = refusal_of(last)
-    if refusal:
-        return _refused(path, trace, cause, refusal, network, is_reply)
+    deny_rule = deny_rule_of(last)
+    if deny_rule:
+        return _denied(path, trace, cause, deny_rule, network, is_reply)
     if rule := marked_rule(last.rule.columns):
         return _excepted(cause, rule, network)
     if _is_filter_of_uplink(last.rule):
@@ -131,7 +131,7 @@ def _seen(step: TraceStep, acl: FlowRule) -> str:
     return f"The {acl.title} stops it in the switch {step.datapath}."
 
 
-def _refused(
+def _denied(
     path: ConnectionPath, trace: PacketTrace, cause: Fault, rule: RuleRecord, network: str, is_reply: bool
 ) -> Fault:
     noun = "the reply" if is_reply else "the packet"

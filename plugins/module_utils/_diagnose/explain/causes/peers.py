@@ -19,7 +19,7 @@ from ..ends.internet import contains, is_internet
 from ..path.connection import ConnectionPath
 from ..path.crossing import NetworkCrossing, find_crossing
 from ..path.networks import MarkedNetworks, NetworkSubnet
-from .network_rules import refusal_of
+from .network_rules import deny_rule_of
 
 _OUTSIDE_ADDRESS = "use a floating IP, or a load balancer in the uplink"
 
@@ -42,7 +42,7 @@ def networks_are_not_connected(path: ConnectionPath) -> Iterator[Fault]:
 
     It comes before the default deny, since a rule for a peer's group allows nothing that the link does not carry.
     """
-    if refusal_of(path.answer.stopped_by):
+    if deny_rule_of(path.answer.stopped_by):
         return
     crossing = find_crossing(path)
     if crossing and crossing.is_certain:

@@ -149,7 +149,7 @@ def other_faults(path: ConnectionPath, cause: Optional[Fault]) -> list[Fault]:
         faults += peers.address_is_of_another_network(path)
         faults += peers.address_is_behind_a_peer(path)
     faults += physical.crossing_lacks_mapping(path)
-    if cause and cause.code in (Code.ACL, Code.POLICY) and not network_rules.refusal_of(path.answer.stopped_by):
+    if cause and cause.code in (Code.ACL, Code.POLICY) and not network_rules.deny_rule_of(path.answer.stopped_by):
         faults += drops.rules_are_ignored(path)
     return faults
 

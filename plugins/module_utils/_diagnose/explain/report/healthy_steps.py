@@ -85,7 +85,7 @@ def _acl_allows(acl: FlowRule) -> str:
     if acl.mark:
         return f"the {acl.mark} allows it"
     rule = marked_rule(acl.columns)
-    if rule and rule.is_refusal:
+    if rule and rule.denies:
         return f"the {acl.title} lets OVN answer DNS queries"
     if acl.title:
         return f"the {acl.title} allows it"

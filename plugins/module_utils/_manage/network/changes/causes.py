@@ -27,7 +27,7 @@ class RowCause(NamedTuple):
 
 
 Causes = tuple[RowCause, ...]
-REFUSALS = (RowCause(Topic.GROUP, None, "refusals"),)  # a rule that drops or rejects comes or goes
+DENY_RULES = (RowCause(Topic.GROUP, None, "deny_rules"),)  # a rule that drops or rejects comes or goes
 # Generated rules follow these rows of `document` too, which no record has.
 ROUTING = (RowCause(Topic.UPLINK, None, "routing"),)
 ADDRESS_SETS = (RowCause(Topic.GROUP, None, "address sets"),)
@@ -57,8 +57,8 @@ def causes_in(changes: Iterable[RecordChange]) -> set[RowCause]:
             causes.update(of_record(change.topic, name, *fields))
         for rule in rules_of(change.old) ^ rules_of(change.new):
             causes.update(of_rule(rule))
-            if rule.is_refusal:
-                causes.update(REFUSALS)
+            if rule.denies:
+                causes.update(DENY_RULES)
     return causes
 
 

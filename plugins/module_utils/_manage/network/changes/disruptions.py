@@ -129,7 +129,7 @@ class GuestStates:
         rules = [rule for group in workload.groups for rule in self._network.groups[group].rules]
         for rule in rules:
             stays_inside = rule.ends and all(end.kind in _INSIDE for end in rule.ends)
-            if not rule.is_ingress and not rule.is_refusal and not stays_inside:
+            if not rule.is_ingress and not rule.denies and not stays_inside:
                 return True
         return not workload.groups or self._network.unmatched.is_audit
 

@@ -19,9 +19,9 @@ from ...._ovn.network.records import BalancerRecord, PeerRecord, Topic
 from ...._ovn.network.rows import NetworkRow
 from ...._ovn.network.stored import StoredNetwork
 from ...security_groups.text import ALLOW, DROP
-from ..generate.acls import ABOVE_REFUSALS, ABOVE_RULES
+from ..generate.acls import ABOVE_DENY_RULES, ABOVE_RULES
 from ..generate.router_policies import link_local_policies
-from .causes import ADDRESS_SETS, EXISTS, REFUSALS, ROUTING, Causes, of_any
+from .causes import ADDRESS_SETS, DENY_RULES, EXISTS, ROUTING, Causes, of_any
 
 _FILTERING = of_any(Topic.WORKLOAD, "groups")
 _SUBNETS = of_any(Topic.SUBNET, "cidr", "outside", "isolated", "physical") + of_any(Topic.UPLINK, EXISTS, "address")
@@ -86,7 +86,7 @@ _DROPS = ("drop",)
 _ALLOWS = ("allow",)
 _TRACKS = ("allow-related",)
 _UNMATCHED = of_any(Topic.UNMATCHED, "action", "log")
-_NEEDED = (ALLOW, ABOVE_REFUSALS)
+_NEEDED = (ALLOW, ABOVE_DENY_RULES)
 _HAIRPINS = _FILTERING + _BACKENDS + of_any(Topic.WORKLOAD, "forward", "floating_ip")
 
 FILTER_GROUPS = {
@@ -105,12 +105,12 @@ FILTER_GROUPS = {
             GeneratedAcl((DROP,), _TRACKS, "eth.mcast udp.src", _UNMATCHED + _DHCP_SERVERS),
             GeneratedAcl((ABOVE_RULES,), _DROPS, "eth.mcast address", _HAIRPINS + _SUBNETS),
             GeneratedAcl((AUDIT_PRIORITY,), _TRACKS, "ip", _UNMATCHED),
-            GeneratedAcl(_NEEDED, _ALLOWS, "nd nd_ra", REFUSALS),
+            GeneratedAcl(_NEEDED, _ALLOWS, "nd nd_ra", DENY_RULES),
             GeneratedAcl(
                 _NEEDED,
                 _ALLOWS,
                 "nd nd_rs udp.src udp.dst eth.bcast eth.dst tcp icmp address",
-                _DHCP_SERVERS + REFUSALS,
+                _DHCP_SERVERS + DENY_RULES,
             ),
         ),
         joins_by=("groups",),
@@ -126,7 +126,7 @@ FILTER_GROUPS = {
     ),
     InternalGroup.HAIRPINS: FilterGroup(
         _HAIRPINS,
-        (GeneratedAcl(_NEEDED, _ALLOWS, "flags.loopback address", _HAIRPINS + _SUBNETS + REFUSALS),),
+        (GeneratedAcl(_NEEDED, _ALLOWS, "flags.loopback address", _HAIRPINS + _SUBNETS + DENY_RULES),),
         joins_by=("groups", "backend_of", "forward"),
     ),
     InternalGroup.UNSECURED: FilterGroup(
@@ -143,7 +143,7 @@ FILTER_GROUPS = {
         ),
     ),
     InternalGroup.SENDERS: FilterGroup(
-        REFUSALS + NAMED_ADDRESSES, (GeneratedAcl((0,), _TRACKS, "ip"),), joins_by=("subnet",), members=_SUBNETS
+        DENY_RULES + NAMED_ADDRESSES, (GeneratedAcl((0,), _TRACKS, "ip"),), joins_by=("subnet",), members=_SUBNETS
     ),
 }
 
@@ -184,9 +184,9 @@ def causes_of_policy(network: StoredNetwork, policy: NetworkRow) -> Optional[Cau
 
 
 def causes_of_link_local_policy(policy: NetworkRow) -> Optional[Causes]:
-    """Return the causes of a policy that refusals need in each router; `None` for another one."""
+    """Return the causes of a policy that deny rules need in each router; `None` for another one."""
     columns = {column: policy.values[column] for column in ("priority", "match", "action")}
-    return REFUSALS + _FILTERING + _SUBNETS if columns in link_local_policies() else None
+    return DENY_RULES + _FILTERING + _SUBNETS if columns in link_local_policies() else None
 
 
 def _is_anti_spoofing(policy: NetworkRow) -> bool:

@@ -25,13 +25,13 @@ from ...._ovn.network.rows import NetworkRow
 from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.tables.named import NAME_KEY
 from ..generate.external_dhcp import external_dhcp_acls
-from .causes import EXISTS, REFUSALS, Causes, of_any, of_record, of_rule
+from .causes import DENY_RULES, EXISTS, Causes, of_any, of_record, of_rule
 from .filters import FILTER_GROUPS, NAMED_ADDRESSES, causes_of_filter, causes_of_link_local_policy, causes_of_policy
 
 PARENT = "parent"  # in place of a column: the row that holds a row
 _ROUTER_OPTIONS = ("mac_binding_age_threshold", "always_learn_from_arp_request", "dynamic_neigh_routers")
 _ANY_LINK = (*of_any(Topic.SUBNET, EXISTS, "isolated", "physical"), *of_any(Topic.UPLINK, EXISTS))
-_RATE_LIMITS = REFUSALS + of_any(Topic.UNMATCHED, "action", "log")
+_RATE_LIMITS = DENY_RULES + of_any(Topic.UNMATCHED, "action", "log")
 _SNAT_OF_ROUTED = of_any(Topic.WORKLOAD, "floating_ip") + of_any(Topic.PEER, EXISTS)
 _PORTS_OF_ROUTER = of_any(Topic.WORKLOAD, "forward") + of_any(Topic.BALANCER, "address", "port", "protocol")
 _PUBLIC_ADDRESSES = (
@@ -440,7 +440,7 @@ class RowOrigins:
         if row.uuid in self._network.rule_of_acl:
             causes = of_rule(self._network.rule_of_acl[row.uuid])
             closes = row.values["action"] in STOPS or row.values["match"].endswith(AUDITED_PACKETS)
-            if closes and not self._network.rule_of_acl[row.uuid].is_refusal:
+            if closes and not self._network.rule_of_acl[row.uuid].denies:
                 causes += _EXCEPTED_LISTENERS
             cells = dict.fromkeys(("action", "log", "severity", "meter", "name"), causes)
             cells.update(_marked({"comment": causes, marks.RULE: causes}))

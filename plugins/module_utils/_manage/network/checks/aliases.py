@@ -38,7 +38,7 @@ def alias_warnings(network: DesiredNetwork, allocation: Allocation, stored: Stor
         closed = _closed(network, addresses, rule)
         missed = [f"{address} of {name}" for address, name in aliases.items() if closed.has(address)]
         if missed:
-            key = "except" if rule.is_refusal else rule.remote_key
+            key = "except" if rule.denies else rule.remote_key
             yield Diagnostic(
                 "rule_misses_alias",
                 f"{rule.key}.{key}",
@@ -54,7 +54,7 @@ def _translated_senders(
 
     If a member has no floating IP, the rule is evidently meant for the inside addresses.
     """
-    if not rule.is_ingress or rule.is_refusal or rule.remote is None:
+    if not rule.is_ingress or rule.denies or rule.remote is None:
         return
     if not all(member.floating for member in network.members(rule.group)):
         return
@@ -85,7 +85,7 @@ def _uses_snat(sender: Workload, version: int) -> bool:
 
 def _aliases(network: DesiredNetwork, allocation: Allocation, addresses: RuleAddresses, rule: Rule) -> dict[str, str]:
     """Return the aliases of the workloads for which a rule opens something, each with its workload."""
-    opening = rule.excepted if rule.is_refusal else rule.remote
+    opening = rule.excepted if rule.denies else rule.remote
     if opening is None:
         return {}
     members = network.members(rule.group)
@@ -103,7 +103,7 @@ def _aliases(network: DesiredNetwork, allocation: Allocation, addresses: RuleAdd
 
 def _closed(network: DesiredNetwork, addresses: RuleAddresses, rule: Rule) -> AddressRanges:
     """Return the addresses for which a rule's service stays closed."""
-    if rule.is_refusal:
+    if rule.denies:
         return addresses.named_by(rule)
     closed = addresses.possible_for(rule)
     record = record_of(rule.group, rule.written)

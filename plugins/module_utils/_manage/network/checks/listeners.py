@@ -116,7 +116,7 @@ def _stays_closed(network: DesiredNetwork, senders: Senders, listener: Listener)
     """Warn about allow rules that name a listener, but do not open it."""
     denied: set[int] = set()
     for egress in senders.rules:
-        if egress.rule.is_refusal:
+        if egress.rule.denies:
             denied |= egress.ports_of(listener)
     settled = denied | _open_ports(senders, listener)
 
@@ -176,7 +176,7 @@ def _stays_denied(network: DesiredNetwork, senders: Senders, listener: Listener)
     """Warn about deny rules that except the address of a listener, but not its backends."""
     for egress in senders.rules:
         rule = egress.rule
-        if not rule.is_refusal or rule.excepted is None or not rule.excepted.lists(listener.address):
+        if not rule.denies or rule.excepted is None or not rule.excepted.lists(listener.address):
             continue
         if egress.ports_by_backends(listener):
             yield Diagnostic(
@@ -194,7 +194,7 @@ def _stays_open(senders: Senders, listener: Listener) -> Iterator[Diagnostic]:
     for egress in senders.allow_rules:
         ports = leaking_ports(senders, egress, listener)
         for other in senders.rules:
-            if other.rule.is_refusal:
+            if other.rule.denies:
                 ports -= other.ports_of(listener)
         if ports:
             yield Diagnostic(
@@ -222,7 +222,7 @@ def _closed_backends(network: DesiredNetwork, balancer: Balancer) -> Iterator[Di
     ports = sorted(set(balancer.ports.values()))
     resembling = list(product(PROTOCOLS, {*balancer.ports, *ports}))
     for groups in dict.fromkeys(tuple(backend.groups) for backend in balancer.backends):
-        rules = [rule for rule in network.all_rules() if rule.group in groups and not rule.is_refusal]
+        rules = [rule for rule in network.all_rules() if rule.group in groups and not rule.denies]
         allowed = {rule.key: traffic_of(rule.options, rule.group) for rule in rules if rule.is_ingress}
         if any(traffic.covers(balancer.protocol, port) for traffic, port in product(allowed.values(), ports)):
             continue

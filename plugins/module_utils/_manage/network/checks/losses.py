@@ -30,7 +30,7 @@ from ..allocation.subnet_identity import earlier_names
 from ..definition.model import Balancer, Subnet, Workload, segment_of
 from ..generate.compile import CompiledNetwork
 from ..generate.excepted_listeners import closed_listeners
-from .narrowed_deny_rules import RefusalComparison
+from .narrowed_deny_rules import DenyRuleComparison
 from .prune_limit import removed_workloads
 from .widened_rules import widenings
 
@@ -67,8 +67,8 @@ class Loss(Enum):
     PORT_SECURITY = "turns off the port security of workloads"
     PLACEMENT = "lets any chassis run workloads"
     RULE_LIMITS = "widens rules of security groups"
-    REFUSALS = "removes or narrows rules that drop or reject"
-    REFUSING_GROUPS = "takes workloads out of groups that drop or reject"
+    DENY_RULES = "removes or narrows rules that drop or reject"
+    DENYING_GROUPS = "takes workloads out of groups that drop or reject"
     DROP_RULES = "removes rules of document that drop"
     INSIDE_ONLY = "moves internal load balancers to the uplink, where outside hosts reach them"
     SEPARATION = "opens subnets"
@@ -119,8 +119,8 @@ class NetworkComparison:
             Loss.PORT_SECURITY: self._unsecured_workloads(),
             Loss.PLACEMENT: self._unpinned_workloads(),
             Loss.RULE_LIMITS: self._widened_rules(),
-            Loss.REFUSALS: self._lost_refusals(),
-            Loss.REFUSING_GROUPS: self._workloads_without_refusals(),
+            Loss.DENY_RULES: self._lost_deny_rules(),
+            Loss.DENYING_GROUPS: self._workloads_without_deny_rules(),
             Loss.DROP_RULES: self._removed_drop_rules(),
             Loss.INSIDE_ONLY: self._published_balancers(),
             Loss.SEPARATION: opened,
@@ -300,25 +300,25 @@ class NetworkComparison:
         return rules
 
     def _widened_rules(self) -> Iterator[str]:
-        resolve = RefusalComparison(self.network, self.allocation).addresses_of
+        resolve = DenyRuleComparison(self.network, self.allocation).addresses_of
         for group, rules in self._new_rules.items():
             for how in widenings(self.stored.groups[group].rules, rules, resolve):
                 yield f"{group} ({how})"
 
     @cached_property
-    def _old_refusals(self) -> set[RuleRecord]:
-        return {rule for rule in self.stored.rule_of_acl.values() if rule.is_refusal}
+    def _old_deny_rules(self) -> set[RuleRecord]:
+        return {rule for rule in self.stored.rule_of_acl.values() if rule.denies}
 
-    def _lost_refusals(self) -> Iterator[str]:
-        comparison = RefusalComparison(self.network, self.allocation)
-        for rule in self._old_refusals:
+    def _lost_deny_rules(self) -> Iterator[str]:
+        comparison = DenyRuleComparison(self.network, self.allocation)
+        for rule in self._old_deny_rules:
             if not comparison.is_kept(rule, [self._successors.get(rule.group, rule.group)]):
                 yield f"{rule.group} ({rule_text(rule.without_remarks(), {})})"
 
-    def _workloads_without_refusals(self) -> Iterator[str]:
-        """Find the workloads that leave a group with a refusal, and have no other group with this refusal."""
-        comparison = RefusalComparison(self.network, self.allocation)
-        for rule in self._old_refusals:
+    def _workloads_without_deny_rules(self) -> Iterator[str]:
+        """Find the workloads that leave a group with a deny rule, and have no other group with this deny rule."""
+        comparison = DenyRuleComparison(self.network, self.allocation)
+        for rule in self._old_deny_rules:
             if rule.group not in self.network.rules:
                 continue
             for workload, old in self._existing_workloads:

@@ -17,8 +17,8 @@ from ..definition.values import expand
 from ..generate.rule_addresses import RuleAddresses
 
 
-class RefusalComparison:
-    """Compares earlier refusals with those of a network's options, by the addresses that both name in this network."""
+class DenyRuleComparison:
+    """Compares earlier deny rules with those of a definition, by the addresses that both name in this network."""
 
     def __init__(self, network: DesiredNetwork, allocation: Allocation) -> None:
         self._network = network
@@ -26,10 +26,10 @@ class RefusalComparison:
         self._new_names = {workload.was: name for name, workload in network.workloads.items() if workload.was}
 
     def is_kept(self, old: RuleRecord, groups: Iterable[str]) -> bool:
-        """Whether one rule of some groups still refuses all that an earlier rule did."""
+        """Whether one rule of some groups still denies all that an earlier rule did."""
         for group in groups:
             for rule in self._network.rules.get(group, ()):
-                new = record_of(group, rule.written) if rule.is_refusal else None
+                new = record_of(group, rule.written) if rule.denies else None
                 if new and covers_traffic(new, old) and self._covers_ends(new, old):
                     return True
         return False
@@ -39,9 +39,9 @@ class RefusalComparison:
             return False
         if _address_sets(new.excepted) - _address_sets(old.excepted):
             return False
-        return not self._refused(old) - self._refused(new)
+        return not self._denied(old) - self._denied(new)
 
-    def _refused(self, rule: RuleRecord) -> AddressRanges:
+    def _denied(self, rule: RuleRecord) -> AddressRanges:
         named = AddressRanges.of_versions()
         if rule.ends:
             named = self._addresses.of_remote(self._remote(rule.ends), closes=True)
@@ -52,7 +52,7 @@ class RefusalComparison:
         return self._addresses.of_remote(self._remote(ends), closes=False)
 
     def _remote(self, ends: Iterable[RuleEnd]) -> Remote:
-        """Resolve some ends. What the network no longer has needs no refusal."""
+        """Resolve some ends. What the network no longer has needs no deny rule."""
         plain: list[object] = []
         workloads: list[str] = []
         has_internet = False

@@ -128,7 +128,7 @@ def _restrictions(client: _End, server: _End) -> Iterator[Diagnostic]:
 
 def _rules_for_the_internet(end: _End, is_ingress: bool, on_link: AddressRanges, peer: str) -> Iterator[Diagnostic]:
     for rule in end.rules:
-        if rule.is_refusal or rule.is_ingress != is_ingress or not rule.names_internet:
+        if rule.denies or rule.is_ingress != is_ingress or not rule.names_internet:
             continue
         listed = [entry.name for entry in rule.ends | rule.excepted if entry.kind is EndKind.ADDRESS]
         if missing := on_link - AddressRanges.of_texts(listed):

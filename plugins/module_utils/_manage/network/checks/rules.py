@@ -17,20 +17,20 @@ from ...._ovn.network.records import UnmatchedRecord
 from ...security_groups.security_groups import traffic_of
 from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork
-from ..generate.deny_acls import RefusingRule, refusals_of
+from ..generate.deny_acls import DenyRule, deny_rules_of
 from ..generate.listeners import EgressRule, senders_of
 from ..generate.rule_addresses import RuleAddresses
 
 
 def rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[Diagnostic]:
-    """Warn about refusals that close too much or too little, and about `unmatched` without an effect."""
-    refusals = refusals_of(network, allocation)
-    for refusal in refusals:
-        yield from _refused_dns_servers(network, refusal)
-        yield from _forgotten_version(network, refusal)
-        yield from _excepted_floating_ips(network, allocation, refusal)
-    if refusals:
-        yield from _only_refusals(network)
+    """Warn about deny rules that close too much or too little, and about `unmatched` without an effect."""
+    deny_rules = deny_rules_of(network, allocation)
+    for deny_rule in deny_rules:
+        yield from _denied_dns_servers(network, deny_rule)
+        yield from _forgotten_version(network, deny_rule)
+        yield from _excepted_floating_ips(network, allocation, deny_rule)
+    if deny_rules:
+        yield from _only_deny_rules(network)
     yield from _unreachable_dns_servers(network, allocation)
 
     is_filtered = any(workload.groups for workload in network.workloads.values())
@@ -43,15 +43,15 @@ def rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[D
         )
 
 
-def _refused_dns_servers(network: DesiredNetwork, refusal: RefusingRule) -> Iterator[Diagnostic]:
+def _denied_dns_servers(network: DesiredNetwork, deny_rule: DenyRule) -> Iterator[Diagnostic]:
     """Warn if a rule for all ports takes the DNS servers from workloads that may still reach other addresses."""
-    rule = refusal.rule
+    rule = deny_rule.rule
     if rule.remote is None or rule.remote.internet or "ports" in rule.options:
         return
     gateways: list[str] = []
     for subnet in network.subnets.values():
         gateways += map(text_of, subnet.gateways.values())
-    if servers := (refusal.refused_dns_servers() - AddressRanges.of_texts(gateways)).texts():
+    if servers := (deny_rule.denied_dns_servers() - AddressRanges.of_texts(gateways)).texts():
         yield Diagnostic(
             "dns_server_blocked",
             rule.key,
@@ -88,19 +88,19 @@ def _allows_any_website(egress: EgressRule) -> bool:
     return (remote is None or remote.internet) and egress.traffic.covers("tcp", 443)
 
 
-def _forgotten_version(network: DesiredNetwork, refusal: RefusingRule) -> Iterator[Diagnostic]:
+def _forgotten_version(network: DesiredNetwork, deny_rule: DenyRule) -> Iterator[Diagnostic]:
     """Warn if a rule names a whole subnet in one IP version, and its workloads can use the other one instead."""
-    rule = refusal.rule
+    rule = deny_rule.rule
     if len(traffic_of(rule.options, rule.group).versions) == 1:
         return
     versions_of_members: set[int] = set()
     for member in network.members(rule.group):
         versions_of_members.update(member.subnet.cidrs)
     for missing in sorted(versions_of_members):
-        if refusal.named.of_version(missing):
+        if deny_rule.named.of_version(missing):
             continue
         for subnet in network.subnets.values():
-            is_named = bool(refusal.named & AddressRanges.of_cidrs(subnet.cidrs.values()))
+            is_named = bool(deny_rule.named & AddressRanges.of_cidrs(subnet.cidrs.values()))
             if is_named and missing in subnet.cidrs:
                 yield Diagnostic(
                     "rule_misses_ip_version",
@@ -113,13 +113,13 @@ def _forgotten_version(network: DesiredNetwork, refusal: RefusingRule) -> Iterat
 
 
 def _excepted_floating_ips(
-    network: DesiredNetwork, allocation: Allocation, refusal: RefusingRule
+    network: DesiredNetwork, allocation: Allocation, deny_rule: DenyRule
 ) -> Iterator[Diagnostic]:
     """Warn if a deny rule excepts a floating IP, but not the workload behind it."""
-    rule = refusal.rule
+    rule = deny_rule.rule
     if rule.excepted is None:
         return
-    still_denied = RuleAddresses(network, allocation).floating_ips_of(refusal.named)
+    still_denied = RuleAddresses(network, allocation).floating_ips_of(deny_rule.named)
     for name in network.workloads:
         for address in filter(rule.excepted.lists, allocation.addresses.get(("floating_ips", name), ())):
             if still_denied.has(address):
@@ -131,13 +131,13 @@ def _excepted_floating_ips(
                 )
 
 
-def _only_refusals(network: DesiredNetwork) -> Iterator[Diagnostic]:
-    """Warn about workloads whose groups refuse some packets and allow none, as if the rest were allowed."""
-    refusing = {rule.group for rule in network.all_rules() if rule.is_refusal}
-    allowing = {rule.group for rule in network.all_rules() if not rule.is_refusal}
+def _only_deny_rules(network: DesiredNetwork) -> Iterator[Diagnostic]:
+    """Warn about workloads whose groups deny some packets and allow none, as if the rest were allowed."""
+    denying = {rule.group for rule in network.all_rules() if rule.denies}
+    allowing = {rule.group for rule in network.all_rules() if not rule.denies}
     closed = []
     for name, workload in network.workloads.items():
-        if not refusing.isdisjoint(workload.groups) and allowing.isdisjoint(workload.groups):
+        if not denying.isdisjoint(workload.groups) and allowing.isdisjoint(workload.groups):
             closed.append(name)
     if closed:
         yield Diagnostic(

@@ -193,13 +193,9 @@ class Usability:
         allowed = AddressRanges() if self._needs_rules(groups) else listener.backends
         for resolved in self._rules_of(groups, is_ingress=False):
             egress = self._egress_rules[resolved.rule.key]
-            if egress.rule.is_refusal and port in egress.ports_of(listener):
+            if egress.rule.denies and port in egress.ports_of(listener):
                 return AddressRanges()
-            if (
-                not egress.rule.is_refusal
-                and not egress.excepts(listener)
-                and port in egress.ports_by_backends(listener)
-            ):
+            if not egress.rule.denies and not egress.excepts(listener) and port in egress.ports_by_backends(listener):
                 allowed |= egress.backends_of(listener)
         return allowed
 
@@ -214,7 +210,7 @@ class Usability:
         allowed = AddressRanges() if self._needs_rules(groups) else _ANYWHERE
         denied = AddressRanges()
         for rule, traffic, named in self._rules_of(groups, is_ingress=True):
-            if traffic.covers(protocol, port) and rule.is_refusal:
+            if traffic.covers(protocol, port) and rule.denies:
                 denied |= named
             elif traffic.covers(protocol, port):
                 allowed |= named
@@ -265,7 +261,7 @@ class Usability:
                     )
 
     def _names_only_workloads(self, rule: Rule) -> bool:
-        if rule.is_refusal or rule.remote is None or rule.peer_groups or self._names_something_empty(rule):
+        if rule.denies or rule.remote is None or rule.peer_groups or self._names_something_empty(rule):
             return False
         ends = record_of(rule.group, rule.written).ends
         subnets = [self._network.subnets[end.name] for end in ends if end.kind is EndKind.SUBNET]
@@ -296,7 +292,7 @@ class Usability:
         if not self._needs_rules(other.groups):
             return True
         for answer in self._rules_of(other.groups, is_ingress=not traffic.incoming):
-            if not answer.rule.is_refusal and _overlap(answer.traffic, traffic) and answer.named & seen:
+            if not answer.rule.denies and _overlap(answer.traffic, traffic) and answer.named & seen:
                 return True
         return not traffic.tracked  # it may be meant for replies
 
@@ -311,8 +307,8 @@ class Usability:
     def _denied(self, groups: Groups, is_ingress: bool, traffic: Traffic) -> AddressRanges:
         """Return the addresses for which one deny rule stops all of some packets."""
         denied = AddressRanges()
-        for rule, refused, named in self._rules_of(groups, is_ingress):
-            if rule.is_refusal and _contains(refused, traffic):
+        for rule, denied_traffic, named in self._rules_of(groups, is_ingress):
+            if rule.denies and _contains(denied_traffic, traffic):
                 denied |= named
         return denied
 

@@ -19,8 +19,8 @@ Resolve = Callable[[Iterable[RuleEnd]], AddressRanges]
 
 def widenings(old_rules: Iterable[RuleRecord], new_rules: Iterable[RuleRecord], resolve: Resolve) -> Iterator[str]:
     """Describe how the new rules of a group allow more than those that they replace."""
-    old = {rule.without_remarks() for rule in old_rules if not rule.is_refusal}
-    new = {rule.without_remarks() for rule in new_rules if not rule.is_refusal}
+    old = {rule.without_remarks() for rule in old_rules if not rule.denies}
+    new = {rule.without_remarks() for rule in new_rules if not rule.denies}
     for added in new - old:
         for replaced in old - new:
             yield from _differences(replaced, added, resolve)

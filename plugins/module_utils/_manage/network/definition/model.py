@@ -254,14 +254,14 @@ class Rule(NamedTuple):
         return bool(self.options["direction"] == "ingress")
 
     @property
-    def is_refusal(self) -> bool:
+    def denies(self) -> bool:
         """Whether it drops or rejects."""
         return self.action != "allow"
 
     @property
     def is_plain(self) -> bool:
         """Whether the filter `security_groups` can express it."""
-        if self.is_refusal or self.excepted:
+        if self.denies or self.excepted:
             return False
         return self.remote is None or self.remote.is_plain
 

@@ -15,8 +15,8 @@ from ...security_groups.text import ALLOW, Row, any_of, one_of
 from ..definition.model import DesiredNetwork, Rule
 
 ABOVE_RULES = ALLOW + 1
-REFUSAL = 1010
-ABOVE_REFUSALS = REFUSAL + 1
+DENY_RULE = 1010
+ABOVE_DENY_RULES = DENY_RULE + 1
 MONITOR = "$svc_monitor_mac"  # the MAC address of health checks
 _LONGEST_NAME = 63  # of an ACL
 

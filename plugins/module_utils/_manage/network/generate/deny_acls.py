@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The ACLs of the rules that drop or reject. Pure.
 
-A refusal must hold wherever OVN translates an address, so one rule has several ACLs:
+A deny rule must hold wherever OVN translates an address, so one rule has several ACLs:
 
 - An egress rule applies after the load balancers of the switch, and also names the floating IPs of its workloads.
 - Before them, it applies to each load balancer and forward that leads to such a workload. The router balances too,
@@ -22,18 +22,18 @@ from ...security_groups.security_groups import service_of, traffic_of
 from ...security_groups.text import ALLOW, DROP, Row, any_of, one_of
 from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork, Rule
-from .acls import ABOVE_REFUSALS, REFUSAL, acl, after_balancers, logged_as, of_rule, terms_for
+from .acls import ABOVE_DENY_RULES, DENY_RULE, acl, after_balancers, logged_as, of_rule, terms_for
 from .destinations import behind_peer, behind_workloads, inside_subnets
 from .listeners import own_listeners
 from .rule_addresses import RuleAddresses
 
-# Before the load balancers, a network has no rule that allows, and its guards must stay above the refusals.
-_EARLY_REFUSAL = DROP
-_ABOVE_EARLY_REFUSALS = ALLOW
+# Before the load balancers, a network has no rule that allows, and its guards must stay above the deny rules.
+_EARLY_DENY_RULE = DROP
+_ABOVE_EARLY_DENY_RULES = ALLOW
 _DNS_PORT = 53
 
 
-class RefusingRule:
+class DenyRule:
     """One rule that drops or rejects, with the addresses that it names."""
 
     def __init__(self, network: DesiredNetwork, allocation: Allocation, addresses: RuleAddresses, rule: Rule) -> None:
@@ -54,14 +54,14 @@ class RefusingRule:
             return
         if self.rule.is_ingress:
             for senders in [*terms_for("src", self.named), *self._link_local_neighbors("src")]:
-                yield self._refusing("to-lport", REFUSAL, f"outport == @{self._port_group}", self._service, senders)
+                yield self._denying("to-lport", DENY_RULE, f"outport == @{self._port_group}", self._service, senders)
             return
         from_member = f"inport == @{self._port_group}"
         targets = self.named | self._addresses.floating_ips_of(self.named)
         for receivers in [*terms_for("dst", targets), *self._link_local_neighbors("dst")]:
-            yield after_balancers(self._refusing("from-lport", REFUSAL, from_member, self._service, receivers))
+            yield after_balancers(self._denying("from-lport", DENY_RULE, from_member, self._service, receivers))
         if entrances := [*self._listener_terms(self.named), *self._balancers_of_peers()]:
-            yield self._refusing("from-lport", _EARLY_REFUSAL, from_member, any_of(entrances))
+            yield self._denying("from-lport", _EARLY_DENY_RULE, from_member, any_of(entrances))
         yield from self._name_lookups(from_member)
 
     def at_senders(self, port_group: str) -> Iterator[Row]:
@@ -80,10 +80,10 @@ class RefusingRule:
             for source in terms_for("src", senders.of_version(version)):
                 if entrances:
                     terms = (f"inport == @{port_group}", source, any_of(entrances))
-                    yield self._refusing("from-lport", _EARLY_REFUSAL, *terms)
+                    yield self._denying("from-lport", _EARLY_DENY_RULE, *terms)
 
-    def refused_dns_servers(self) -> AddressRanges:
-        """Return the DNS servers of the members to which the rule refuses queries."""
+    def denied_dns_servers(self) -> AddressRanges:
+        """Return the DNS servers of the members to which the rule denies queries."""
         if self.rule.is_ingress or not self._traffic.covers("udp", _DNS_PORT):
             return AddressRanges()
         servers: set[int] = set()
@@ -94,24 +94,24 @@ class RefusingRule:
         )
 
     def _name_lookups(self, from_member: str) -> Iterator[Row]:
-        """Refuse DNS queries one step later, so that OVN can answer for the names of the network in between.
+        """Deny DNS queries one step later, so that OVN can answer for the names of the network in between.
 
         A port group has only the ports of one chassis, so the addresses stand for the members on the others.
         """
-        servers = self.refused_dns_servers()
+        servers = self.denied_dns_servers()
         if not servers:
             return
         query = (f"udp.dst == {_DNS_PORT}", any_of(terms_for("dst", servers)))
-        yield of_rule(after_balancers(acl("from-lport", ABOVE_REFUSALS, "allow", from_member, *query)), self.rule)
+        yield of_rule(after_balancers(acl("from-lport", ABOVE_DENY_RULES, "allow", from_member, *query)), self.rule)
         if self._balancers_of_peers():
-            yield of_rule(acl("from-lport", _ABOVE_EARLY_REFUSALS, "allow", from_member, *query), self.rule)
-        yield self._refusing("to-lport", REFUSAL, from_member, *query)
+            yield of_rule(acl("from-lport", _ABOVE_EARLY_DENY_RULES, "allow", from_member, *query), self.rule)
+        yield self._denying("to-lport", DENY_RULE, from_member, *query)
         for version in (4, 6):
             for target in terms_for("dst", servers.of_version(version)):
                 source = f"ip{version}.src == ${self._port_group}_ip{version}"
-                yield self._refusing("to-lport", REFUSAL, source, f"udp.dst == {_DNS_PORT}", target)
+                yield self._denying("to-lport", DENY_RULE, source, f"udp.dst == {_DNS_PORT}", target)
 
-    def _refusing(self, direction: str, priority: int, *terms: str) -> Row:
+    def _denying(self, direction: str, priority: int, *terms: str) -> Row:
         return of_rule(logged_as(acl(direction, priority, self.rule.action, *terms), self.rule), self.rule)
 
     def _link_local_neighbors(self, end: str) -> list[str]:
@@ -143,8 +143,8 @@ class RefusingRule:
             is_named = receivers.has(listener.address) and bool(listener.backends - excepted)
             ports = []
             for outer, inner in listener.ports.items():
-                is_backend_refused = leads_there and self._traffic.covers(listener.protocol, inner)
-                if is_backend_refused or (is_named and self._traffic.covers(listener.protocol, outer)):
+                is_backend_denied = leads_there and self._traffic.covers(listener.protocol, inner)
+                if is_backend_denied or (is_named and self._traffic.covers(listener.protocol, outer)):
                     ports.append(outer)
             if ports:
                 terms.append(listener.term(ports))
@@ -166,7 +166,7 @@ class RefusingRule:
         return [f"({self._service} && {target})" if self._service else target]
 
 
-def refusals_of(network: DesiredNetwork, allocation: Allocation) -> list[RefusingRule]:
+def deny_rules_of(network: DesiredNetwork, allocation: Allocation) -> list[DenyRule]:
     """Return the rules of a network that drop or reject."""
     addresses = RuleAddresses(network, allocation)
-    return [RefusingRule(network, allocation, addresses, rule) for rule in network.all_rules() if rule.is_refusal]
+    return [DenyRule(network, allocation, addresses, rule) for rule in network.all_rules() if rule.denies]

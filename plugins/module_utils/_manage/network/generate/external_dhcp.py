@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...security_groups.text import Row, one_of
-from .acls import ABOVE_REFUSALS, acl, after_balancers
+from .acls import ABOVE_DENY_RULES, acl, after_balancers
 
 
 def external_dhcp_acls(servers: Sequence[str], has_ipv6: bool) -> list[Row]:
@@ -16,11 +16,11 @@ def external_dhcp_acls(servers: Sequence[str], has_ipv6: bool) -> list[Row]:
     replies = (one_of("ip4.src", list(servers)), "udp.src == 67 && udp.dst == 68")
     renewals = (one_of("ip4.dst", list(servers)), "udp.src == 68 && udp.dst == 67")
     acls = [
-        acl("to-lport", ABOVE_REFUSALS, "allow", *replies),
-        after_balancers(acl("from-lport", ABOVE_REFUSALS, "allow", *renewals)),
+        acl("to-lport", ABOVE_DENY_RULES, "allow", *replies),
+        after_balancers(acl("from-lport", ABOVE_DENY_RULES, "allow", *renewals)),
     ]
     if has_ipv6:
         acls.append(
-            acl("to-lport", ABOVE_REFUSALS, "allow", "ip6.src == fe80::/10 && udp.src == 547 && udp.dst == 546")
+            acl("to-lport", ABOVE_DENY_RULES, "allow", "ip6.src == fe80::/10 && udp.src == 547 && udp.dst == 546")
         )
     return acls

@@ -105,7 +105,7 @@ class EgressRule:
         """Return the ports that the rule names at the listener's own address."""
         if not self.named.has(listener.address):
             return set()
-        if self.rule.is_refusal and listener.workloads and not listener.backends - self._excepted:
+        if self.rule.denies and listener.workloads and not listener.backends - self._excepted:
             return set()  # a deny rule leaves a listener open if it excepts all backends
         return {port for port in listener.ports if self.traffic.covers(listener.protocol, port)}
 
@@ -136,7 +136,7 @@ class Senders(NamedTuple):
     @property
     def allow_rules(self) -> list[EgressRule]:
         """Their egress rules that allow."""
-        return [egress for egress in self.rules if not egress.rule.is_refusal]
+        return [egress for egress in self.rules if not egress.rule.denies]
 
 
 def senders_of(network: DesiredNetwork, addresses: RuleAddresses) -> list[Senders]:

@@ -21,7 +21,7 @@ from ...security_groups.tracking import Traffic, check_tracking
 from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork
 from .acls import (
-    ABOVE_REFUSALS,
+    ABOVE_DENY_RULES,
     ABOVE_RULES,
     MONITOR,
     acl,
@@ -32,7 +32,7 @@ from .acls import (
     unmatched_columns,
 )
 from .allow_acls import allowed_traffic, allowing_acls
-from .deny_acls import RefusingRule, refusals_of
+from .deny_acls import DenyRule, deny_rules_of
 from .destinations import behind_router
 from .document import SourcedDocument
 from .excepted_listeners import closed_listeners, closing_acl
@@ -45,23 +45,23 @@ def add_filters(rows: SourcedDocument, network: DesiredNetwork, allocation: Allo
     """Add the port groups."""
     _add_uplink_filter(rows, network)
     addresses = RuleAddresses(network, allocation)
-    refusals = refusals_of(network, allocation)
+    deny_rules = deny_rules_of(network, allocation)
     allowed: list[Traffic] = []
     for rule in network.all_rules():
-        if not rule.is_refusal:
+        if not rule.denies:
             allowed += allowed_traffic(rule, addresses)
     try:
-        _add_security_groups(rows, network, addresses, allowed, refusals)
+        _add_security_groups(rows, network, addresses, allowed, deny_rules)
     except InvalidPolicy as e:
         raise e.for_task() from None
     if any(workload.groups for workload in network.workloads.values()):
         _close_excepted_listeners(rows, network, allocation)
         _drop_multicasts_to_listeners(rows, network, allocation)
-        _add_refusals_at_senders(rows, network, refusals)
-        if refusals:
+        _add_deny_rules_at_senders(rows, network, deny_rules)
+        if deny_rules:
             _keep_link_local_packets_on_link(rows)
         _add_name_lookups(rows, network, allowed)
-        _add_hairpins(rows, network, allocation, ABOVE_REFUSALS if refusals else ALLOW)
+        _add_hairpins(rows, network, allocation, ABOVE_DENY_RULES if deny_rules else ALLOW)
         _add_impostor_filter(rows, network)
         if not is_safe("DNS records without a guard", release):
             _add_dns_guard(rows, network)
@@ -93,7 +93,7 @@ def _add_security_groups(
     network: DesiredNetwork,
     addresses: RuleAddresses,
     allowed: list[Traffic],
-    refusals: list[RefusingRule],
+    deny_rules: list[DenyRule],
 ) -> None:
     """Add a port group for each security group, and one with all their workloads for what no rule decides."""
     ports: dict[str, list[str]] = {group: [] for group in network.rules}
@@ -109,25 +109,25 @@ def _add_security_groups(
     ):
         group = security_group_name(row.get("external_ids", {})) or ""
         if group:
-            _add_rules(row, network, group, addresses, refusals)
+            _add_rules(row, network, group, addresses, deny_rules)
             rows.add("port_groups", f"security_groups.{group}", row)
         else:
-            _complete_default_deny(row, network, has_refusals=bool(refusals))
+            _complete_default_deny(row, network, has_deny_rules=bool(deny_rules))
             rows.add("port_groups", "security_groups", row)
 
 
 def _add_rules(
-    port_group: Row, network: DesiredNetwork, group: str, addresses: RuleAddresses, refusals: list[RefusingRule]
+    port_group: Row, network: DesiredNetwork, group: str, addresses: RuleAddresses, deny_rules: list[DenyRule]
 ) -> None:
     """Add the rules that the filter `security_groups` cannot express."""
     for rule in network.rules[group]:
-        if not rule.is_plain and not rule.is_refusal:
+        if not rule.is_plain and not rule.denies:
             for row in allowing_acls(network, rule, addresses):
                 add_acl(port_group, row)
     _apply_after_balancers(port_group)
-    for refusal in refusals:
-        if refusal.rule.group == group:
-            for row in refusal.at_members():
+    for deny_rule in deny_rules:
+        if deny_rule.rule.group == group:
+            for row in deny_rule.at_members():
                 add_acl(port_group, row)
 
 
@@ -138,16 +138,16 @@ def _apply_after_balancers(port_group: Row) -> None:
             row["apply_after_lb"] = True
 
 
-def _complete_default_deny(port_group: Row, network: DesiredNetwork, has_refusals: bool) -> None:
-    """Apply the option `unmatched`, and keep what each workload needs above the refusals."""
+def _complete_default_deny(port_group: Row, network: DesiredNetwork, has_deny_rules: bool) -> None:
+    """Apply the option `unmatched`, and keep what each workload needs above the deny rules."""
     _apply_after_balancers(port_group)
     for row in list(port_group["acls"]):
         if row["action"] == "drop":
             if network.unmatched.is_audit:
                 port_group["acls"].append({**row, "priority": AUDIT_PRIORITY, "action": "allow-related"})
             row.update(as_unmatched(network, row))
-        elif has_refusals:
-            row["priority"] = ABOVE_REFUSALS
+        elif has_deny_rules:
+            row["priority"] = ABOVE_DENY_RULES
 
     if network.unmatched.is_audit and any(subnet.dhcp_servers for subnet in network.subnets.values()):
         # The audit omits other broadcasts, but these reveal a wrong dhcp.server.
@@ -171,13 +171,13 @@ def _drop_multicasts_to_listeners(rows: SourcedDocument, network: DesiredNetwork
             add_acl(port_group, acl("from-lport", ABOVE_RULES, "drop", f"inport == @{name}", "eth.mcast", to_listeners))
 
 
-def _add_refusals_at_senders(rows: SourcedDocument, network: DesiredNetwork, refusals: list[RefusingRule]) -> None:
+def _add_deny_rules_at_senders(rows: SourcedDocument, network: DesiredNetwork, deny_rules: list[DenyRule]) -> None:
     """Apply the ingress rules that drop or reject to the workloads that would arrive with an outside address."""
     name = network.names.internal_group(InternalGroup.SENDERS)
     ports = [workload.port for workload in network.workloads.values() if workload.subnet.at_router]
     port_group: Row = {"name": name, "ports": ports, "acls": []}
-    for refusal in refusals:
-        for row in refusal.at_senders(name):
+    for deny_rule in deny_rules:
+        for row in deny_rule.at_senders(name):
             add_acl(port_group, row)
     if ports and port_group["acls"]:
         # makes each switch track connections, so that replies pass
@@ -186,7 +186,7 @@ def _add_refusals_at_senders(rows: SourcedDocument, network: DesiredNetwork, ref
 
 
 def _keep_link_local_packets_on_link(rows: SourcedDocument) -> None:
-    """Close the way past a refusal that each router with IPv6 opens, also that of an isolated subnet."""
+    """Close the way past a deny rule that each router with IPv6 opens, also that of an isolated subnet."""
     for router in rows.document.get("logical_routers", ()):
         interfaces = []
         for port in router["ports"]:

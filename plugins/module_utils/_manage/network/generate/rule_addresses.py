@@ -33,7 +33,7 @@ class RuleAddresses:
         """
         addresses = self.possible_for(rule)
         if rule.remote:
-            addresses &= self.of_remote(rule.remote, closes=rule.is_refusal)
+            addresses &= self.of_remote(rule.remote, closes=rule.denies)
         return addresses
 
     def possible_for(self, rule: Rule) -> AddressRanges:
@@ -43,12 +43,12 @@ class RuleAddresses:
     def excepted_by(self, rule: Rule) -> AddressRanges:
         """Return the addresses of `except`, with the outside addresses under which its workloads appear.
 
-        All senders behind SNAT share that of the router. So a rule that allows closes it for all of them, and a refusal
-        leaves it to its ACL at the senders.
+        All senders behind SNAT share that of the router. So a rule that allows closes it for all of them, and a
+        deny rule leaves it to its ACL at the senders.
         """
         if rule.excepted is None:
             return AddressRanges()
-        excepted = self.of_remote(rule.excepted, closes=not rule.is_refusal)
+        excepted = self.of_remote(rule.excepted, closes=not rule.denies)
         outside = self.floating_ips_of(excepted)
         if rule.is_ingress:
             outside |= self._snat_addresses_of(excepted)
