@@ -81,7 +81,7 @@ lab:
     lab_inventories: "{{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') }}"
     lab_tunnel: {name: Geneve, port: 6081}
     lab_mirror: "{{ lookup('ansible.builtin.env', 'OVN_DEBIAN_MIRROR') | default('http://deb.debian.org/debian', true) }}"
-    lab_verify: "{{ ['quiet', 'short_form'] + lab_verify_network + lab_verify_operation }}"
+    lab_verify: "{{ ['quiet', 'network_definition'] + lab_verify_network + lab_verify_operation }}"
     lab_verify_network:
       [network, tunnel, workloads, acl, acl_stateful, routing, snat, load_balancer, dhcp, security_groups, reachability, document, recorded, rule_usage,
        releases]

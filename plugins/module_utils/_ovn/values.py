@@ -2,7 +2,7 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""One reader for each kind of value, as people write it in YAML: for the short form, security groups and manifests."""
+"""One reader for each kind of value, as people write it in network definitions, security groups and manifests."""
 
 from __future__ import annotations
 

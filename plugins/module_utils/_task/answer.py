@@ -58,7 +58,7 @@ class _Copy:
         self._send: Optional[Observe] = None
         self.remote = ""
         self.reason = ""
-        self.network: Optional[str] = None  # the name of a short form in the options
+        self.network: Optional[str] = None  # the name of a network definition in the options
         self.was_asked = False
 
     def run(self) -> Optional[str]:

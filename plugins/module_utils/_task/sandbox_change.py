@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Apply a document, or the short form of a network, to a copy of the Northbound.
+"""Apply a document, or a network definition, to a copy of the Northbound.
 
 Private to the northbound.ovn collection.
 """
@@ -43,7 +43,7 @@ class SandboxChange:
     """A document of either form. It is checked at once, before any daemon starts.
 
     :param option: the option that has it.
-    :param options: those of `OWNER_SPEC`. A short form is always applied as the module `network` does it.
+    :param options: those of `OWNER_SPEC`. A network definition is always applied as the module `network` does it.
     """
 
     def __init__(
@@ -69,13 +69,13 @@ class SandboxChange:
 
     @property
     def network(self) -> Optional[str]:
-        """The name of the network, if it is a short form."""
+        """The name of the network, if it is a network definition."""
         return self._network.name if self._network else None
 
     def apply(self, client: Client, chassis: ReadChassis) -> bool:
         """Write the rows, and return whether any has changed.
 
-        :param chassis: returns those of the site, from which a short form takes its gateways and its MTU; `None` if
+        :param chassis: returns those of the site, from which a network definition takes its gateways and its MTU; `None` if
             there is no site.
         """
         if self._network:

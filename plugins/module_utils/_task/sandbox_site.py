@@ -65,7 +65,7 @@ class Copied(NamedTuple):
     """A site with a copied Northbound, before its ovn-northd has started.
 
     :param bindings: where the ports are.
-    :param network: the name of the last short form in the options, if there is one.
+    :param network: the name of the last network definition in the options, if there is one.
     """
 
     site: CompiledSite

@@ -46,7 +46,7 @@ class SliceRequest(NamedTuple):
 def cut_northbound(client: Client, request: SliceRequest, network: Optional[str] = None) -> NorthboundSlice:
     """Return the slice for a question.
 
-    :param network: the name of the short form that the task has given.
+    :param network: the name of the network definition that the task has given.
     :raises NoSlice: it needs the whole site.
     """
     outline = SiteOutline(client)

@@ -233,7 +233,7 @@ def test_rollback_keeps_changes_of_others(repository: Repository, nb: Ovsdb) -> 
     assert nb.row("Logical_Switch_Port", ["name", "==", "web-2"])["enabled"] is False
 
 
-def test_short_form(repository: Repository, nb: Ovsdb, directory: Path) -> None:
+def test_network_definition(repository: Repository, nb: Ovsdb, directory: Path) -> None:
     """The network has two files, and runs beside a document.
 
     Its texts are never evaluated, which only old versions of Ansible would do.

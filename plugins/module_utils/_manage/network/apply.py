@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Apply a network in short form, in one guarded transaction.
+"""Apply a network definition, in one guarded transaction.
 
 Each attempt reads what the network has, chooses what it lacks, and compiles a document, which `topology` writes.
 """

@@ -119,7 +119,7 @@ class IslandFinder:
         return any(name in row["records"] for row in rows)
 
 
-# Returns the islands that a question names. The second argument is the network of a short form in the task.
+# Returns the islands that a question names. The second argument is the network of a definition in the task.
 FindIslands = Callable[[IslandFinder, Optional[str]], set[Island]]
 
 

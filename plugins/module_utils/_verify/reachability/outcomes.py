@@ -55,7 +55,7 @@ class Tools(NamedTuple):
     :param of_copy: returns the tools for the databases of the copy, if these are those of a site and packets have been
         sent.
     :param knows_learned: whether the routes that the site has learned are known.
-    :param network: the name of the short form that the task has given, if there is one.
+    :param network: the name of the network definition that the task has given, if there is one.
     :param site_server: the Southbound of the site, for commands that users repeat. A slice is gone by then.
     """
 

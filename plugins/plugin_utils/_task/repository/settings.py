@@ -130,7 +130,7 @@ def _template_refusals(directories: Iterable[str]) -> Iterator[str]:
 
 
 def document_networks(documents: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the owners whose documents are networks in short form.
+    """Return the owners whose documents are network definitions.
 
     :param documents: by owner, as JSON texts or dictionaries.
     """

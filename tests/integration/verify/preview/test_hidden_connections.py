@@ -75,7 +75,7 @@ def test_detour_through_the_router() -> None:
 
 
 @pytest.mark.slow
-def test_internal_load_balancer_of_a_short_form() -> None:
+def test_internal_load_balancer_of_a_network_definition() -> None:
     before = {
         "name": "shop",
         "subnets": {"web": {"cidr": "10.1.0.0/24"}, "db": {"cidr": "10.2.0.0/24"}},

@@ -162,7 +162,7 @@ def test_vxlan_loses_the_sender(tmp_path_factory: pytest.TempPathFactory) -> Non
 
 def test_network_stops_queries_to_a_dns_server_on_another_chassis() -> None:
     """A group without egress rules may only resolve the names that OVN itself answers."""
-    short_form = {
+    network_definition = {
         "name": "shop",
         "subnets": {"main": {"cidr": "10.1.0.0/24", "dns": ["10.1.0.53"]}},
         "workloads": {"closed": {"groups": ["quiet"]}, "resolver": {"address": "10.1.0.53"}},
@@ -170,5 +170,5 @@ def test_network_stops_queries_to_a_dns_server_on_another_chassis() -> None:
     }
     query = {**expectation("closed", "resolver"), "protocol": "udp", "destination_ports": [53]}
     for answer_by in ("packets", "simulation"):
-        (result,) = checks(answer_by, [query], document=short_form)
+        (result,) = checks(answer_by, [query], document=network_definition)
         assert result["passed"], result["summary"]

@@ -226,7 +226,7 @@ def test_names_that_yaml_reads_as_something_else(name: object) -> None:
         ({"shop": {"name": "shop", "subnets": {}}}, "pass the value of shop"),
     ],
 )
-def test_short_form_is_recognized(document: dict[str, Any], words: str) -> None:
+def test_network_definition_is_recognized(document: dict[str, Any], words: str) -> None:
     problems = Problems()
     nodes(document, problems)
     (problem,) = problems.found

@@ -35,7 +35,7 @@ KEYS = tuple(NetworkKeys.by_name)
 
 
 def is_network(document: Any) -> bool:
-    """Return whether a document is a network in short form. No table is called `name`."""
+    """Return whether a document is a network definition. No table is called `name`."""
     return isinstance(document, Mapping) and "name" in document
 
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read the options `security_groups` and `unmatched`. Pure.
 
-The filter `security_groups` checks the keys that it knows. The short form adds `action` and `except`, and more words
+The filter `security_groups` checks the keys that it knows. A network definition adds `action` and `except`, and more words
 for the other end of a connection.
 """
 

@@ -295,7 +295,7 @@ def names_owners(document: Any) -> bool:
     return OWNER_KEY in str(document)
 
 
-def _is_short_form(value: Any) -> bool:
+def _is_network_definition(value: Any) -> bool:
     """Return whether a value has the options of the module `network`."""
     return isinstance(value, dict) and ("subnets" in value or "workloads" in value)
 
@@ -304,14 +304,14 @@ def _refuse_unknown_tables(document: dict[Any, Any], problems: Problems) -> None
     for name, value in document.items():
         if name in ROOTS or name == BACKUP:
             continue
-        if _is_short_form(value):
+        if _is_network_definition(value):
             remedy = f"pass the value of {name}, or move its keys to the top level of the file"
             problems.add(str(name), "a variable with a network definition, not a table", remedy)
         else:
             problems.add_unknown(str(name), str(name), ROOTS, "not a table of the Northbound")
 
 
-def _refuse_short_form(document: dict[Any, Any], problems: Problems) -> None:
+def _refuse_network_definition(document: dict[Any, Any], problems: Problems) -> None:
     if "name" in document:
         problems.add("document", "is a network definition, not tables", "apply it with northbound.ovn.network")
     else:
@@ -324,8 +324,8 @@ def nodes(document: Any, problems: Problems) -> list[Node]:
     if not isinstance(document, dict):
         problems.add("document", f"must be a dictionary of tables, not {kind_of(document)}")
         return []
-    if _is_short_form(document) and "logical_switches" not in document:
-        _refuse_short_form(document, problems)
+    if _is_network_definition(document) and "logical_switches" not in document:
+        _refuse_network_definition(document, problems)
         return []
     _refuse_unknown_tables(document, problems)
     roots: list[Node] = []

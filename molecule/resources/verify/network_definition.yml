@@ -1,6 +1,6 @@
 ---
 # The modules network and vif work without connection options, as in the quick start, and workloads reach each other by name.
-- name: Test a network in the short form
+- name: Test a network definition
   module_defaults:
     group/northbound.ovn.nb: {}
   vars:
