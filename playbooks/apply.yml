@@ -1,5 +1,5 @@
 ---
-# Tests the documents of all owners in a copy of the network, applies them, and tests the site. If a step fails, it rolls the changes back.
+# Tests the documents of all owners in a sandbox, applies them, and tests the site. If a step fails, it rolls the changes back.
 #
 #   ansible-playbook northbound.ovn.apply --check --diff
 #   ansible-playbook northbound.ovn.apply -e ovn_apply_digest=DIGEST

@@ -61,7 +61,7 @@
         without_quorum: true
         answer_by: "{{ 'auto' if __ovn_explain_checked.without_packets else 'drops' }}"
         accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
-      timeout: "{{ __ovn_explain_checked.timeout * 2 }}" # it can start a copy of the network
+      timeout: "{{ __ovn_explain_checked.timeout * 2 }}" # it can start a sandbox
       register: __ovn_explain_path
       failed_when: false # the answer tells it
       ignore_errors: true # also after the time limit

@@ -1,5 +1,5 @@
 ---
-# Tests which services a single failure of a gateway ends. The failures happen in a copy of the network on the controller, so this playbook changes no host.
+# Tests which services a single failure of a gateway ends. The failures happen in a sandbox on the control node, so this playbook changes no host.
 #
 #   ansible-playbook northbound.ovn.test_failures
 #
@@ -24,7 +24,7 @@
         - name: Create a temporary directory on the control node
           ansible.builtin.tempfile:
             state: directory
-          register: __ovn_copy
+          register: __ovn_temporary
           changed_when: false # only temporary files
           check_mode: false
           delegate_to: localhost
@@ -33,7 +33,7 @@
             ansible_connection: local
             ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
-        - name: Test a copy of the network
+        - name: Test the network in a sandbox
           check_mode: false # it changes only temporary files
           block:
             - name: Create a temporary directory on the central host
@@ -56,7 +56,7 @@
             - name: Fetch the backups to the control node
               ansible.builtin.fetch:
                 src: "{{ item.file }}"
-                dest: "{{ __ovn_copy.path }}/{{ item.item }}.db.gz"
+                dest: "{{ __ovn_temporary.path }}/{{ item.item }}.db.gz"
                 flat: true
               timeout: 600
               loop: "{{ __ovn_backup.results }}"
@@ -66,8 +66,8 @@
 
             - name: Test the failure of each gateway
               northbound.ovn.failure_test:
-                src: "{{ __ovn_copy.path }}/OVN_Northbound.db.gz"
-                placement: "{{ __ovn_copy.path }}/OVN_Southbound.db.gz"
+                src: "{{ __ovn_temporary.path }}/OVN_Northbound.db.gz"
+                placement: "{{ __ovn_temporary.path }}/OVN_Southbound.db.gz"
                 only: "{{ ovn_test_failures_only | default(omit, true) }}"
                 chassis: "{{ ovn_test_failures_chassis | default(omit, true) }}"
                 fail_on: "{{ ovn_test_failures_fail_on | default(omit, true) }}"
@@ -80,7 +80,7 @@
           always:
             - name: Remove the temporary directory of the controller
               ansible.builtin.file:
-                path: "{{ __ovn_copy.path }}"
+                path: "{{ __ovn_temporary.path }}"
                 state: absent
               changed_when: false # only temporary files
               delegate_to: localhost

@@ -36,7 +36,7 @@
     - name: Wait for the backends
       ansible.builtin.import_tasks: tasks/backends.yml
 
-    - name: Test the expectations in the copy, which has the userspace datapath
+    - name: Test the expectations in the sandbox, which has the userspace datapath
       northbound.ovn.reachability:
         answer_by: packets
         timeout: 600

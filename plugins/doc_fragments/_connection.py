@@ -153,7 +153,7 @@ options:
     default: []
 """
 
-    COPY = r"""
+    SANDBOX = r"""
 options:
   src:
     description:

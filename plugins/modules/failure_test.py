@@ -29,7 +29,7 @@ extends_documentation_fragment:
   - northbound.ovn._connection
   - northbound.ovn._warnings
   - northbound.ovn._connection.sb
-  - northbound.ovn._connection.copy
+  - northbound.ovn._connection.sandbox
 requirements:
   - "On the host that runs the module: C(ovn-northd) and C(ovsdb-server) from the package C(ovn-central),
     C(ovn-controller) from C(ovn-host), and C(ovs-vswitchd) from C(openvswitch-switch) (Debian, Ubuntu) or
@@ -194,7 +194,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
-from ansible_collections.northbound.ovn.plugins.module_utils._task.module import COPY_SPEC, NB_SPEC, SB_SPEC, start
+from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, SANDBOX_SPEC, SB_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._task.proposed_network import copy_with_changes
 from ansible_collections.northbound.ovn.plugins.module_utils._task.sandbox_site import (
@@ -228,7 +228,7 @@ DATABASES = 60  # seconds in which the databases of a site must answer
 
 def main() -> None:
     """Run the module."""
-    module = start({**SB_SPEC, **COPY_SPEC, **SPEC})
+    module = start({**SB_SPEC, **SANDBOX_SPEC, **SPEC})
     params = module.params
 
     def work() -> dict[str, Any]:

@@ -384,8 +384,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import
     answer,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
-    COPY_SPEC,
     NORTHBOUND,
+    SANDBOX_SPEC,
     SB_SPEC,
     SOUTHBOUND,
     TRACE_SPEC,
@@ -447,7 +447,7 @@ def _sync_state(params: dict[str, Any], stack: ExitStack) -> SyncState:
 
 def _result(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
-    params.update(dict.fromkeys(COPY_SPEC), without=[])  # the question is about the running network
+    params.update(dict.fromkeys(SANDBOX_SPEC), without=[])  # the question is about the running network
     only_drops = params["answer_by"] == "drops"
     if only_drops:
         params["answer_by"] = AUTO

@@ -28,7 +28,7 @@ extends_documentation_fragment:
   - northbound.ovn._warnings
   - northbound.ovn._connection.sb
   - northbound.ovn._connection.trace
-  - northbound.ovn._connection.copy
+  - northbound.ovn._connection.sandbox
   - northbound.ovn._connection.answer
 requirements:
   - C(ovn-trace), from the package C(ovn-common) (Debian, Ubuntu) or C(ovn) (Fedora, RHEL), on the host that runs the

@@ -30,7 +30,7 @@ extends_documentation_fragment:
   - northbound.ovn._warnings
   - northbound.ovn._connection.sb
   - northbound.ovn._connection.trace
-  - northbound.ovn._connection.copy
+  - northbound.ovn._connection.sandbox
   - northbound.ovn._connection.answer
 requirements:
   - C(ovn-trace), from the package C(ovn-common) (Debian, Ubuntu) or C(ovn) (Fedora, RHEL), on the host that runs the
@@ -454,7 +454,7 @@ def main() -> None:
         return packet.result(packet.outcomes()[0])
 
     guarded(
-        module, lambda: {"changed": False, **answer(module, question, obstacle(params), copy_site=copy_as_proposed)}
+        module, lambda: {"changed": False, **answer(module, question, obstacle(params), prepare_site=copy_as_proposed)}
     )
 
 

@@ -1,8 +1,8 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Measure how long a copy of two chassis needs until it is ready, and how many questions it then answers in a second,
-beside ovn-trace.
+"""Measure how long a sandbox of two chassis needs until it is ready, and how many questions it then answers in a
+second, beside ovn-trace.
 
 Each workload asks one on the other chassis, through a router, for an open port and for one that an ACL closes. Run it
 with `make bench`, or `tools/env python tests/benchmark/bench_sandbox.py [--ports N] [--acls N]`.

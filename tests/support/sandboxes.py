@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Start a copy of a document with the programs of any OVN release."""
+"""Start a sandbox of a document with the programs of any OVN release."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEO
 
 
 def programs(release: str) -> dict[str, str]:
-    """Return the paths of the programs that a copy needs."""
+    """Return the paths of the programs that a sandbox needs."""
     return {name: program_of(suites()[release], name) for name in (*_site.SITE_PROGRAMS, *chassis.CHASSIS_PROGRAMS)}
 
 

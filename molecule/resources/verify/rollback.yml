@@ -1,6 +1,6 @@
 ---
 # The playbook apply manages the network of network.yml, while web-1 and web-2 keep a TCP connection through a stateful ACL of the same owner. A change
-# passes the test in the copy, but unbinds db-1 on the site, so it is rolled back.
+# passes the test in the sandbox, but unbinds db-1 on the site, so it is rolled back.
 - name: Set the files and options of the playbook
   ansible.builtin.set_fact:
     lab_repository: "{{ lab_cache }}/{{ lab_prefix }}-documents"

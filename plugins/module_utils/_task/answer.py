@@ -22,34 +22,38 @@ from .._verify.reachability.outcomes import Observe, Tools
 from .._verify.reachability.rule import PACKETS, SIMULATION, Observation, is_unavailable
 from .._verify.trace.program import Program, TracedServer
 from .._verify.trace.reader import Reader
-from .module import COPY_SPEC, SB_SPEC, SOUTHBOUND, TRACE_SPEC, has_change, has_no_site, tls, traced_northbound
+from .module import SANDBOX_SPEC, SB_SPEC, SOUTHBOUND, TRACE_SPEC, has_change, has_no_site, tls, traced_northbound
 from .sliced_site import SliceRequest, serve_slice
 from .warning_module import warn
 
 if TYPE_CHECKING:
-    from .sandbox_site import CopySite
+    from .sandbox_site import PrepareSite
 
 AUTO = "auto"
 ANSWER_SPEC: dict[str, Any] = {
     **SB_SPEC,
     **TRACE_SPEC,
-    **COPY_SPEC,
+    **SANDBOX_SPEC,
     "answer_by": {"type": "str", "choices": [AUTO, PACKETS, SIMULATION], "default": AUTO},
     "without": {"type": "list", "elements": "str", "default": []},
 }
-_SHARE = 0.8  # of the time limit; the rest is for ovn-trace, if the copy is too slow
+_SHARE = 0.8  # of the time limit; the rest is for ovn-trace, if the sandbox is too slow
 
 
-class _Copy:
-    """A copy of the network.
+class _LazySandbox:
+    """A sandbox that starts only when a question needs it.
 
-    With `answer_by: auto`, the `reason` why there can be none is only noted. A copy that breaks is an error.
+    With `answer_by: auto`, the `reason` why there can be none is only noted. A sandbox that breaks is an error.
     """
 
     def __init__(
-        self, module: AnsibleModule, stack: ExitStack, copy_site: Optional[CopySite], request: Optional[SliceRequest]
+        self,
+        module: AnsibleModule,
+        stack: ExitStack,
+        prepare_site: Optional[PrepareSite],
+        request: Optional[SliceRequest],
     ) -> None:
-        self._copy_site = copy_site
+        self._prepare_site = prepare_site
         self._request = request
         self._module = module
         self._stack = stack
@@ -62,12 +66,12 @@ class _Copy:
         self.was_asked = False
 
     def run(self) -> Optional[str]:
-        """Run the copy, and return the remote of its databases; `None` if no packets can answer."""
-        from .sandbox_site import run_copy  # other tasks start faster without this code
+        """Run the sandbox, and return the remote of its databases; `None` if no packets can answer."""
+        from .sandbox_site import run_sandbox  # other tasks start faster without this code
 
         with self._noted():
-            self.remote, self._send, self.network = run_copy(
-                self._module, self._stack, self._deadline, not self.is_needed, self._copy_site, self._request
+            self.remote, self._send, self.network = run_sandbox(
+                self._module, self._stack, self._deadline, not self.is_needed, self._prepare_site, self._request
             )
             return self.remote
         return None
@@ -96,11 +100,11 @@ def _traced_server(params: dict[str, Any]) -> TracedServer:
     return TracedServer(tuple(params["remotes"]), tls(params), params["leader_only"])
 
 
-def _tools(module: AnsibleModule, stack: ExitStack, copy: Optional[str]) -> Tools:
-    """Return the databases and ovn-trace: for the site, or for the remote of a copy."""
+def _tools(module: AnsibleModule, stack: ExitStack, sandbox: Optional[str]) -> Tools:
+    """Return the databases and ovn-trace: for the site, or for the remote of a sandbox."""
     params: dict[str, Any] = module.params
-    if copy:
-        params = {**params, "remotes": [copy], "nb_remotes": [copy], "private_key": None}
+    if sandbox:
+        params = {**params, "remotes": [sandbox], "nb_remotes": [sandbox], "private_key": None}
     server = _traced_server(params)
     southbound = stack.enter_context(
         closing(Reader(SOUTHBOUND, params["remotes"], tls(params), params["timeout"], params["leader_only"]))
@@ -116,14 +120,14 @@ def answer(
     question: Callable[[Tools], dict[str, Any]],
     obstacle: Optional[InvalidValue] = None,
     request: Optional[SliceRequest] = None,
-    copy_site: Optional[CopySite] = None,
+    prepare_site: Optional[PrepareSite] = None,
 ) -> dict[str, Any]:
     """Return the result of a question for a module with `ANSWER_SPEC`, and on what it rests.
 
-    :param question: can return `answered_by` and `simulated_because` itself, if a copy could not answer each packet.
+    :param question: can return `answered_by` and `simulated_because` itself, if a sandbox could not answer each packet.
     :param obstacle: why only a simulation can answer. It is raised if the task requires real packets.
     :param request: what the question needs of the site; by default all.
-    :param copy_site: for a module with `COPY_SPEC`; by default, a copy shows the site as it is.
+    :param prepare_site: for a module with `SANDBOX_SPEC`; by default, a sandbox shows the site as it is.
     """
     params = module.params
     _check_options(params, obstacle)
@@ -135,16 +139,18 @@ def answer(
         site_server = _traced_server(params)
         if request:
             serve_slice(module, stack, request)
-        copy = _Copy(module, stack, copy_site, request) if params["answer_by"] != SIMULATION and not obstacle else None
+        sandbox = None
+        if params["answer_by"] != SIMULATION and not obstacle:
+            sandbox = _LazySandbox(module, stack, prepare_site, request)
         if has_change(params) or has_no_site(params) or params["without"]:
-            tools = _tools_for_copy(module, stack, copy, copy_site, request)
+            tools = _tools_for_sandbox(module, stack, sandbox, prepare_site, request)
         else:
-            tools = _tools_for_site(module, stack, copy)._replace(site_server=site_server)
+            tools = _tools_for_site(module, stack, sandbox)._replace(site_server=site_server)
         knows_learned = bool(params["placement"]) or not has_no_site(params)
         result = question(tools._replace(knows_learned=knows_learned))
 
-    if copy and copy.was_asked:
-        return _answered_with_copy(module, result, copy.reason)
+    if sandbox and sandbox.was_asked:
+        return _answered_with_sandbox(module, result, sandbox.reason)
     because = obstacle.message if obstacle and params["answer_by"] == AUTO else None
     return {**result, "answered_by": SIMULATION, "simulated_because": because}
 
@@ -158,35 +164,37 @@ def _check_options(params: dict[str, Any], obstacle: Optional[InvalidValue]) -> 
         raise obstacle
 
 
-def _tools_for_site(module: AnsibleModule, stack: ExitStack, copy: Optional[_Copy]) -> Tools:
-    """Return the tools that trace in the databases of the site. The copy only starts when packets are sent."""
+def _tools_for_site(module: AnsibleModule, stack: ExitStack, sandbox: Optional[_LazySandbox]) -> Tools:
+    """Return the tools that trace in the databases of the site. The sandbox only starts when packets are sent."""
     tools = _tools(module, stack, None)
-    if not copy:
+    if not sandbox:
         return tools
-    return tools._replace(observe=copy.observe, of_copy=lambda: _tools(module, stack, copy.remote))
+    return tools._replace(observe=sandbox.observe, of_sandbox=lambda: _tools(module, stack, sandbox.remote))
 
 
-def _tools_for_copy(
+def _tools_for_sandbox(
     module: AnsibleModule,
     stack: ExitStack,
-    copy: Optional[_Copy],
-    copy_site: Optional[CopySite],
+    sandbox: Optional[_LazySandbox],
+    prepare_site: Optional[PrepareSite],
     request: Optional[SliceRequest],
 ) -> Tools:
-    """Return the tools for a network that no site has as it is: a running copy, or else one that is only compiled."""
-    if copy and copy.run():
-        return _tools(module, stack, copy.remote)._replace(network=copy.network, observe=copy.observe, is_copy=True)
-    from .sandbox_site import compile_copy
+    """Return the tools for a network that no site has as it is: a running sandbox, or else a compiled one."""
+    if sandbox and sandbox.run():
+        return _tools(module, stack, sandbox.remote)._replace(
+            network=sandbox.network, observe=sandbox.observe, is_sandbox=True
+        )
+    from .sandbox_site import compile_sandbox
 
-    remote, network = compile_copy(module, stack, copy_site, request)
-    return _tools(module, stack, remote)._replace(network=network, observe=copy.observe if copy else None)
+    remote, network = compile_sandbox(module, stack, prepare_site, request)
+    return _tools(module, stack, remote)._replace(network=network, observe=sandbox.observe if sandbox else None)
 
 
-def _answered_with_copy(module: AnsibleModule, result: dict[str, Any], why_no_copy: str) -> dict[str, Any]:
+def _answered_with_sandbox(module: AnsibleModule, result: dict[str, Any], why_no_sandbox: str) -> dict[str, Any]:
     """Add to a result whether real packets have answered, and warn if they have not."""
     result = {"answered_by": PACKETS, **result}
-    if why_no_copy:
-        result.update(answered_by=SIMULATION, simulated_because=why_no_copy)
+    if why_no_sandbox:
+        result.update(answered_by=SIMULATION, simulated_because=why_no_sandbox)
     because = result.setdefault("simulated_because", None)
     if because and module.params.get("warn_simulated", True):
         message = f"ovn-trace has answered instead of real packets, so lost replies are not detected: {because}"

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compile two copies of a network, one with a change, and compare their connections.
+"""Compile two sandboxes, one with a change, and compare their connections.
 
 Private to the northbound.ovn collection.
 """
@@ -141,7 +141,7 @@ def _with_earlier(
     earlier: list[SandboxChange],
     chassis: ReadChassis,
 ) -> str:
-    """Return a file with the Northbound after some changes. Both copies start from it, so their rows are the same."""
+    """Return a file with the Northbound after some changes. Both sandboxes start from it, so their rows are equal."""
     site = _start_site(daemons, paths, module.params["schema"], northbound, "earlier")
     with closing(site.client(NORTHBOUND)) as client:
         for change in earlier:

@@ -71,15 +71,15 @@ TRACE_SPEC: dict[str, Any] = {
     "executable": {"type": "path"},
     "archive": {"type": "path"},
 }
-# For modules that apply a document, to the Northbound or to a copy.
+# For modules that apply a document, to the Northbound or to a sandbox.
 OWNER_SPEC: dict[str, Any] = {
     "owner": {"type": "str"},
     "prune": {"type": "bool", "default": False},
     "exact": {"type": "bool", "default": False},
     "managed_elsewhere": {"type": "list", "elements": "str"},
 }
-# For modules that can run a copy of the network, or of one in a file.
-COPY_SPEC: dict[str, Any] = {
+# For modules that can run a sandbox, or of one in a file.
+SANDBOX_SPEC: dict[str, Any] = {
     "src": {"type": "path"},
     "document": {"type": "dict"},
     "placement": {"type": "path"},
@@ -109,7 +109,7 @@ UUID_SPEC: dict[str, Any] = {"uuid": {"type": "str"}}
 
 
 def has_no_site(params: Mapping[str, Any]) -> bool:
-    """Whether the option `src` or `document` has the network of the copy."""
+    """Whether the option `src` or `document` has the network of the sandbox."""
     if params["src"] and params["document"] is not None:
         raise InvalidValue(
             "replaces src",
@@ -120,7 +120,7 @@ def has_no_site(params: Mapping[str, Any]) -> bool:
 
 
 def has_change(params: Mapping[str, Any]) -> bool:
-    """Whether the option `with` changes the copy. An empty document does so if it removes the rows of an owner."""
+    """Whether the option `with` changes the sandbox. An empty document does so if it removes the rows of an owner."""
     removes = params["prune"] or params["exact"]
     if removes and params["with"] is None:
         raise InvalidValue(

@@ -38,13 +38,13 @@ from .module import (
     southbound_queries,
 )
 from .sandbox_change import ReadChassis, SandboxChange, changes, without_site
-from .sandbox_site import Copied, needed_part, read_bindings, schema, whole_site
+from .sandbox_site import SandboxSite, needed_part, read_bindings, schema, whole_site
 from .sliced_site import SliceRequest
 
 
 def copy_with_changes(
     module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str], request: Optional[SliceRequest]
-) -> Copied:
+) -> SandboxSite:
     """Copy the Northbound that the options name, apply their changes, and keep what the question needs."""
     params = module.params
     later = changes(params) if has_change(params) else []
@@ -64,7 +64,7 @@ def copy_with_changes(
     return needed_part(module, daemons, paths, request, copied)
 
 
-def _copy_of_file(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> tuple[Copied, ReadChassis]:
+def _copy_of_file(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> tuple[SandboxSite, ReadChassis]:
     params = module.params
     southbound = schema(paths, "ovn-northd", "ovn-sb")
     source = f"{daemons.folder}/source"
@@ -77,7 +77,7 @@ def _copy_of_file(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, s
     option = "src" if params["src"] else "document"
     network = read_northbound(module, daemons, paths, southbound, option, f"{source}/northbound.db", chassis)
     shutil.copyfile(f"{source}/northbound.db", target)
-    return Copied(CompiledSite(daemons, paths, daemons.folder, southbound, target), bindings, network), chassis
+    return SandboxSite(CompiledSite(daemons, paths, daemons.folder, southbound, target), bindings, network), chassis
 
 
 def _chassis_in(southbound: Client) -> ReadChassis:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Apply a document, or a network definition, to a copy of the Northbound.
+"""Apply a document or a network definition to a sandbox's Northbound.
 
 Private to the northbound.ovn collection.
 """
@@ -75,8 +75,8 @@ class SandboxChange:
     def apply(self, client: Client, chassis: ReadChassis) -> bool:
         """Write the rows, and return whether any has changed.
 
-        :param chassis: returns those of the site, from which a network definition takes its gateways and its MTU; `None` if
-            there is no site.
+        :param chassis: returns those of the site, from which a network definition takes its gateways and its MTU;
+            `None` if there is no site.
         """
         if self._network:
             of_site = chassis(self._network)

@@ -46,7 +46,7 @@ from .module import (
     traced_northbound,
 )
 from .module import southbound as southbound_of
-from .sliced_site import SliceRequest, cut_northbound, is_cut_from_copy, write_excerpt
+from .sliced_site import SliceRequest, cut_northbound, is_cut_in_sandbox, write_excerpt
 from .warning_module import warn
 
 _PACKAGES = {
@@ -56,12 +56,12 @@ _PACKAGES = {
 _BY_DEPLOY = ", or deploy with ovn_northd_test_programs: true"
 _ROUTERS = Select("Logical_Router", (), ("name", "options"))
 _PORTS = Select("Logical_Switch_Port", (), ("_uuid",))
-MOST_PORTS = 2000  # the copy of a larger slice needs minutes and gigabytes
+MOST_PORTS = 2000  # the sandbox of a larger slice needs minutes and gigabytes
 _RELEASE = Select("NB_Global", (), ("options",))
 _DATA = {"ovn-northd": ("ovn", "OVN_PKGDATADIR"), "ovs-vswitchd": ("openvswitch", "OVS_PKGDATADIR")}
 
 
-class Copied(NamedTuple):
+class SandboxSite(NamedTuple):
     """A site with a copied Northbound, before its ovn-northd has started.
 
     :param bindings: where the ports are.
@@ -73,7 +73,7 @@ class Copied(NamedTuple):
     network: Optional[str]
 
 
-CopySite = Callable[[AnsibleModule, Daemons, Mapping[str, str], Optional[SliceRequest]], Copied]
+PrepareSite = Callable[[AnsibleModule, Daemons, Mapping[str, str], Optional[SliceRequest]], SandboxSite]
 
 
 def schema(paths: Mapping[str, str], program: str, name: str) -> str:
@@ -130,16 +130,16 @@ def serve_archive(module: AnsibleModule, stack: ExitStack) -> None:
     params.update(remotes=[remote], nb_remotes=[remote], private_key=None)
 
 
-def compile_copy(
-    module: AnsibleModule, stack: ExitStack, copy_site: Optional[CopySite], request: Optional[SliceRequest]
+def compile_sandbox(
+    module: AnsibleModule, stack: ExitStack, prepare_site: Optional[PrepareSite], request: Optional[SliceRequest]
 ) -> tuple[str, Optional[str]]:
-    """Compile a copy of the network for ovn-trace. Return the remote of its databases, and `Copied.network`.
+    """Compile a sandbox for ovn-trace. Return the remote of its databases, and `SandboxSite.network`.
 
     :param module: has the options `ANSWER_SPEC`.
     """
     paths = find_programs(module, [*SITE_PROGRAMS, "ovsdb-client"])
     daemons = stack.enter_context(Daemons(module.run_command, time.monotonic() + module.params["timeout"]))
-    site, bindings, network = (copy_site or copy_running_site)(module, daemons, paths, request)
+    site, bindings, network = (prepare_site or copy_running_site)(module, daemons, paths, request)
     with closing(site.client(NORTHBOUND)) as northbound:
         assume_alive(northbound, bindings.closed if bindings else ())
     site.compile()
@@ -147,17 +147,17 @@ def compile_copy(
     return site.remote, network
 
 
-def run_copy(
+def run_sandbox(
     module: AnsibleModule,
     stack: ExitStack,
     deadline: float,
     is_limited: bool,
-    copy_site: Optional[CopySite],
+    prepare_site: Optional[PrepareSite],
     request: Optional[SliceRequest],
 ) -> tuple[str, Observe, Optional[str]]:
-    """Run a copy of the network.
+    """Run a sandbox.
 
-    Return the remote of its databases, what sends packets through it, and `Copied.network`.
+    Return the remote of its databases, what sends packets through it, and `SandboxSite.network`.
 
     :param module: has the options `ANSWER_SPEC`.
     :param deadline: `time.monotonic()` until which both must be done.
@@ -177,7 +177,7 @@ def run_copy(
         )
     daemons = stack.enter_context(Daemons(module.run_command, deadline))
     with daemons.explained():
-        site, bindings, network = (copy_site or copy_running_site)(module, daemons, paths, request)
+        site, bindings, network = (prepare_site or copy_running_site)(module, daemons, paths, request)
         if checks_size and has_change(module.params):  # only now is its slice known
             _check_size(site.client(NORTHBOUND))
         with closing(site.client(NORTHBOUND)) as northbound:
@@ -192,14 +192,14 @@ def run_copy(
 
 
 def _check_size(northbound: Optional[Client]) -> None:
-    """Refuse a network whose copy needs a long time, and close the client."""
+    """Refuse a network whose sandbox needs a long time, and close the client."""
     if not northbound:
         return
     with closing(northbound):
         (ports,) = northbound.select(_PORTS)
     if len(ports) > MOST_PORTS:
         raise InvalidValue(
-            f"a copy of a network with {len(ports)} ports needs much time and memory",
+            f"a sandbox with {len(ports)} ports needs much time and memory",
             remedy="set answer_by to packets, and raise timeout",
         )
 
@@ -219,12 +219,12 @@ def _check_release(module: AnsibleModule, northd: str, northbound: Client) -> No
 
 def copy_running_site(
     module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str], request: Optional[SliceRequest]
-) -> Copied:
+) -> SandboxSite:
     """Copy what a question needs of the site as it is."""
     return needed_part(module, daemons, paths, request, whole_site(module, daemons, paths))
 
 
-def whole_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> Copied:
+def whole_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]) -> SandboxSite:
     """Copy the Northbound of the site, and read where its ports are."""
     params = module.params
     if not params["nb_remotes"]:
@@ -237,25 +237,29 @@ def whole_site(module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str]
     with closing(southbound_queries(params)) as southbound:
         bindings = read_bindings(southbound)
     site = CompiledSite(daemons, paths, daemons.folder, schema(paths, "ovn-northd", "ovn-sb"), file)
-    return Copied(site, bindings, None)
+    return SandboxSite(site, bindings, None)
 
 
 def needed_part(
-    module: AnsibleModule, daemons: Daemons, paths: Mapping[str, str], request: Optional[SliceRequest], whole: Copied
-) -> Copied:
-    """Add the learned routes to a copy, and keep what the question needs."""
+    module: AnsibleModule,
+    daemons: Daemons,
+    paths: Mapping[str, str],
+    request: Optional[SliceRequest],
+    whole: SandboxSite,
+) -> SandboxSite:
+    """Add the learned routes to a sandbox, and keep what the question needs."""
     params = module.params
     site, bindings, network = whole
     with closing(site.client(NORTHBOUND)) as client:
         if bindings:
             add_learned_routes(client, bindings.learned)
         needs_all_chassis = params.get("without") and not bindings  # any row can be the only one that names one
-        if request and is_cut_from_copy(params) and not needs_all_chassis:
+        if request and is_cut_in_sandbox(params) and not needs_all_chassis:
             southbound = schema(paths, "ovn-northd", "ovn-sb")
             with suppress(NoSlice):
                 site = start_slice(daemons, paths, southbound, cut_northbound(client, request, network), "slice")
     site.has_vxlan = bindings is not None and bindings.has_vxlan
-    return Copied(site, bindings, network)
+    return SandboxSite(site, bindings, network)
 
 
 def start_slice(

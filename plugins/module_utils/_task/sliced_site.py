@@ -56,7 +56,7 @@ def cut_northbound(client: Client, request: SliceRequest, network: Optional[str]
     return part
 
 
-def is_cut_from_copy(params: dict[str, Any]) -> bool:
+def is_cut_in_sandbox(params: dict[str, Any]) -> bool:
     """Return whether the task has its own rows. They choose addresses and peers, so they need the whole Northbound."""
     return has_change(params) or has_no_site(params)
 
@@ -75,7 +75,7 @@ def serve_slice(module: AnsibleModule, stack: ExitStack, request: SliceRequest) 
     """
     params = module.params
     server = module.get_bin_path("ovsdb-server")
-    if not server or not params["nb_remotes"] or is_cut_from_copy(params):
+    if not server or not params["nb_remotes"] or is_cut_in_sandbox(params):
         return
     with suppress(NoSlice, ConnectFailed, Timeout, NotIsolated, DaemonFailed):
         excerpts = _read_slice(params, request)

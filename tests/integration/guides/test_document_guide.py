@@ -145,7 +145,7 @@ def _digest(output: str) -> str:
 
 
 def test_from_empty_to_drift(repository: Repository, nb: Ovsdb) -> None:
-    """The document of the shop needs that of the provider, also in the copy."""
+    """The document of the shop needs that of the provider, also in the sandbox."""
     predicted = repository.play("apply", "--check", "--diff")
     assert '"shop-web-edge"' in predicted
     assert nb.rows("Logical_Switch") == []
@@ -190,7 +190,7 @@ def test_preview_and_test_in_a_copy(repository: Repository, nb: Ovsdb) -> None:
     "core", [OLDEST_CORE, pytest.param(NEWEST_CORE, marks=pytest.mark.nightly)], ids=["oldest", "newest"]
 )
 def test_rollback_and_undo(repository: Repository, directory: Path, core: Path) -> None:
-    """An ACL of another team breaks an expectation after the test in the copy.
+    """An ACL of another team breaks an expectation after the test in the sandbox.
 
     Texts of documents, rows and backups are never evaluated.
     """

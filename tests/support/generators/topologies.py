@@ -5,7 +5,7 @@
 
 Switch N has the subnets 10.N.0.0/24 and fd00:N::/64. The physical network has 192.0.2.0/24 and 2001:db8::/64, a second
 one 203.0.113.0/24 and 2001:db8:2::/64, and another zone 10.200.0.0/24 and fd00:200::/64. The addresses only exist
-inside the copy.
+inside the sandbox.
 """
 
 from __future__ import annotations
@@ -486,7 +486,7 @@ class Generator:
     def _next_hop(self, sender: str, address: str) -> str | None:
         """Return the MAC address to which a route of DHCP leads.
 
-        ovn-trace gets it from here, since it shares the routes of hosts with the copy.
+        ovn-trace gets it from here, since it shares the routes of hosts with the sandbox.
         """
         return (
             next(

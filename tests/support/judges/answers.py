@@ -203,7 +203,9 @@ class Trial:
             "timeout": timeout,
             "expectations": [*_expectations(self._requests)],
         }
-        result = run_module("reachability", args, fails=None, warnings=True)  # unmet, or a planted fault ends the copy
+        result = run_module(
+            "reachability", args, fails=None, warnings=True
+        )  # unmet, or a planted fault ends the sandbox
         assert result.get("failed"), "each packet is expected to pass and to be dropped"
         return result
 
@@ -254,7 +256,7 @@ class Trial:
         return cases
 
     def disturb(self, disturbance: Disturbance, directory: Path, dice: random.Random) -> None:
-        """Ask again while a daemon of the copy is disturbed.
+        """Ask again while a daemon of the sandbox is disturbed.
 
         The task must fail with an error, or give the same answers.
 

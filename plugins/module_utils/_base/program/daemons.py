@@ -36,10 +36,10 @@ exec env OVN_NOT_ISOLATED=1 "$@"
 """
 _LATE = "does not respond in time"
 _RAISE_TIMEOUT = "raise timeout"
-_NICE = 5  # the real daemons of the host get the CPU first, and the OOM killer takes those of the copy first
+_NICE = 5  # the real daemons of the host get the CPU first, and the OOM killer takes those of the sandbox first
 _PATH = 80  # characters: a socket can have 107
 _LOG = 1000  # characters of a log in an error
-_COPY = "in the sandbox"
+_SANDBOX = "in the sandbox"
 PATIENCE = 0.1  # seconds between two checks of the daemons during a wait
 
 
@@ -97,7 +97,7 @@ class Daemons:
 
     @contextmanager
     def explained(self) -> Iterator[None]:
-        """Mark the errors of the copy as such. If the directory is full or a daemon has ended, raise that instead."""
+        """Mark the sandbox's errors as such. If the directory is full or a daemon has ended, raise that instead."""
         try:
             yield
         except (OSError, TaskError) as e:
@@ -225,9 +225,9 @@ class Daemons:
 
 
 def _mark(error: TaskError) -> None:
-    """Begin a message with the copy, so that it is not taken for one about the site."""
-    if _COPY not in error.contexts:
-        error.add_context(_COPY)
+    """Begin a message with the sandbox, so that it is not taken for one about the site."""
+    if _SANDBOX not in error.contexts:
+        error.add_context(_SANDBOX)
 
 
 def _end(log: str) -> str:

@@ -41,7 +41,7 @@ def explain(
     :param hosts: those whose containers can be ends.
     :param no_quorum: the fault if a database has no quorum. Then no daemon can apply changes, and none is blamed for
         it.
-    :param only_drops: whether a copy of the network only verifies packets that the trace drops.
+    :param only_drops: whether a sandbox only verifies packets that the trace drops.
     """
     request.check()
     network = Network(tools.southbound, tools.northbound)

@@ -41,7 +41,7 @@ _DISABLED_PORTS = (
 def follow_path(tools: Tools, network: Network, question: PathQuestion, only_drops: bool) -> ConnectionPath:
     """Return the path of a packet; with a load balancer, to a backend that can receive it, if there is one.
 
-    :param only_drops: whether a copy of the network only verifies packets that the trace drops.
+    :param only_drops: whether a sandbox only verifies packets that the trace drops.
     """
     tracer = PathTracer(tools, network)
     try:
@@ -94,7 +94,7 @@ def _blocked_backends(tools: Tools, path: ConnectionPath, backends: list[str]) -
 
 
 def _needs_real_packets(path: ConnectionPath, only_drops: bool) -> bool:
-    if any(hop.port for hop in path.targets.via):  # the hosts of a copy do not forward packets
+    if any(hop.port for hop in path.targets.via):  # the hosts of a sandbox do not forward packets
         return False
     return not only_drops or path.trace.stopped_by is not None
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The list of what makes a rule depend on the chassis of ports. Warnings, proofs, simulations and copies share it.
+"""The list of what makes a rule depend on the chassis of ports. Warnings, proofs, simulations and sandboxes share it.
 
 The ingress pipeline of a switch runs on the sender's chassis, and its egress pipeline on the receiver's. Geneve carries
 the datapath and the two ports between them, and nothing else (controller/physical.c of OVN).

@@ -49,9 +49,9 @@ def never_started_backends(southbound: Client) -> set[CheckedBackend]:
 
 
 def use_unchecked_backends(connect: Callable[[str], Client], failed: Collection[CheckedBackend] = ()) -> None:
-    """Let the load balancers of a newly compiled copy use their backends, which no chassis has checked.
+    """Let the load balancers of a newly compiled sandbox use their backends, which no chassis has checked.
 
-    :param connect: returns a client of a database of the copy.
+    :param connect: returns a client of a database of the sandbox.
     :param failed: the exceptions, which are offline.
     """
     with closing(connect("OVN_Southbound")) as southbound:

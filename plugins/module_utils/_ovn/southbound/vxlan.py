@@ -15,7 +15,7 @@ _MARKED = Select("SB_Global", (("external_ids", "includes", _MARK),), ("_uuid",)
 
 
 def assume_vxlan(southbound: Client) -> None:
-    """Mark the Southbound of a copy whose site uses VXLAN, since it does not have the chassis of that site."""
+    """Mark the Southbound of a sandbox whose site uses VXLAN, since it does not have the chassis of that site."""
     mutation = ["external_ids", "insert", _MARK]
     southbound.transact([{"op": "mutate", "table": "SB_Global", "where": [], "mutations": [mutation]}])
 

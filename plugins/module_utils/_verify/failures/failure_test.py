@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Let the gateways of a copy fail, one at a time, and measure which services continue."""
+"""Let the gateways of a sandbox fail, one at a time, and measure which services continue."""
 
 from __future__ import annotations
 
@@ -71,9 +71,9 @@ class _GatewayPort(NamedTuple):
 
 
 class FailureTest:
-    """The failures of a copy.
+    """The failures of a sandbox.
 
-    :param hosts: those of the copy, to which the clients in the physical networks are added.
+    :param hosts: those of the sandbox, to which the clients in the physical networks are added.
     :param homes: the chassis of each workload.
     :param taken: addresses that belong to OVN.
     :param far: an address that does not, by IP version.
@@ -83,7 +83,7 @@ class FailureTest:
 
     def __init__(
         self,
-        copy: Sandbox,
+        sandbox: Sandbox,
         southbound: Client,
         places: Layout,
         hosts: Mapping[str, list[Host]],
@@ -93,7 +93,7 @@ class FailureTest:
         patience: float,
         inside: Collection[tuple[str, str]],
     ) -> None:
-        self._copy = copy
+        self._sandbox = sandbox
         self._southbound = southbound
         self._places = places
         self._hosts = hosts
@@ -155,9 +155,9 @@ class FailureTest:
         chassis, network = failure
         services = [*self._before]
         if network:
-            self._copy.lose_network(chassis, network)
+            self._sandbox.lose_network(chassis, network)
         else:
-            self._copy.stop_chassis(chassis)
+            self._sandbox.stop_chassis(chassis)
             services = self._without_lost_senders(services, chassis)
         states = self._wait(services, failure)
         for state in states:
@@ -166,9 +166,9 @@ class FailureTest:
             else:
                 state.reason = self._reason(state, failure)
         if network:
-            self._copy.regain_network(chassis, network)
+            self._sandbox.regain_network(chassis, network)
         else:
-            self._copy.continue_chassis(chassis)
+            self._sandbox.continue_chassis(chassis)
         self._restore()
         return states
 
@@ -185,7 +185,7 @@ class FailureTest:
     def _behind_host(self, state: ServiceState) -> None:
         """Correct a service that has left an uplink through the host.
 
-        The copy has one physical network for all chassis, and no host with addresses.
+        The sandbox has one physical network for all chassis, and no host with addresses.
         """
         service = state.service
         old = self._before[state.service].gateway
@@ -212,7 +212,7 @@ class FailureTest:
         states: dict[GatewayService, ServiceState] = {}
         was_noticed = bool(failure.network)
         while services:
-            is_noticed = bool(failure.network) or self._copy.has_noticed()
+            is_noticed = bool(failure.network) or self._sandbox.has_noticed()
             waited = time.monotonic() - start
             seconds = waited if states else 0.0
             for service, answer in zip(services, self._ask(services)):
@@ -234,10 +234,10 @@ class FailureTest:
             state.seconds = max(round(time.monotonic() - start, 1), 0.1)
 
     def _ask(self, services: Iterable[GatewayService]) -> list[ConversationResult]:
-        return self._ask_all(self._copy.ask_at_once, [self._questions[service] for service in services])
+        return self._ask_all(self._sandbox.ask_at_once, [self._questions[service] for service in services])
 
     def _examine(self, hosts: Mapping[str, list[Host]], questions: Sequence[Question]) -> list[ConversationResult]:
-        return [answer for (answer,) in self._copy.examine(hosts, questions, each_path=False)]
+        return [answer for (answer,) in self._sandbox.examine(hosts, questions, each_path=False)]
 
     def _ask_all(
         self, ask: Callable[..., list[ConversationResult]], groups: Sequence[Sequence[Question]]
@@ -249,7 +249,7 @@ class FailureTest:
     def _restore(self) -> None:
         """Wait until each service answers through the same gateway as before the failure."""
         end = time.monotonic() + RETURN
-        self._copy.ask(self._hosts, [])  # until the chassis know each other again
+        self._sandbox.ask(self._hosts, [])  # until the chassis know each other again
         while not self._works_as_before():
             if time.monotonic() > end:
                 raise DaemonFailed("the gateways do not work as before, although the failure is over")
@@ -317,7 +317,7 @@ class FailureTest:
     def _gateway(self, service: GatewayService) -> Optional[str]:
         """Return the chassis through which a service has answered.
 
-        One chassis of the copy can have the workloads of several.
+        One chassis of the sandbox can have the workloads of several.
         """
         chassis = self._last_sender(service)
         for place in self._places.chassis:
@@ -329,9 +329,9 @@ class FailureTest:
         return chassis
 
     def _last_sender(self, service: GatewayService) -> Optional[str]:
-        """Return the chassis of the copy that has last sent packets of a service into a physical network."""
+        """Return the chassis of the sandbox that has last sent packets of a service into a physical network."""
         for localnet, mac in service.exits:
-            chassis = self._copy.sender(self._places.host_port(localnet), mac)
+            chassis = self._sandbox.sender(self._places.host_port(localnet), mac)
             if chassis:
                 return chassis
         return None

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Test in a copy which services of a network a single failure takes down, and report it."""
+"""Test in a sandbox which services of a network a single failure takes down, and report it."""
 
 from __future__ import annotations
 
@@ -99,11 +99,11 @@ def run_failure_test(
         needed = [*_workloads(asked, homes), *witnesses(network, homes, gateways)]
         places = layout(southbound, network, needed, site, gateways=gateways)
 
-        with closing(Sandbox(daemons, programs, schema, databases, places)) as copy:
-            if claim(copy, network, places):
+        with closing(Sandbox(daemons, programs, schema, databases, places)) as sandbox:
+            if claim(sandbox, network, places):
                 network = Network(southbound, northbound)
             test = FailureTest(
-                copy,
+                sandbox,
                 southbound,
                 places,
                 hosts=Population(northbound, network, places, []).hosts(),

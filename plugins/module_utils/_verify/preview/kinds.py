@@ -185,7 +185,7 @@ class _Classifier:
 
 
 def omit_alike_workloads(northbounds: Sequence[Client], ranges: Collection[AddressRanges]) -> WorkloadKinds:
-    """Keep only the representatives of each kind in the copies before and after a change.
+    """Keep only the representatives of each kind in the sandboxes before and after a change.
 
     :param ranges: further addresses that tell workloads apart.
     """

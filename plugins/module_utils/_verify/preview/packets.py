@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Send the examples of a comparison as real packets through a copy of a network."""
+"""Send the examples of a comparison as real packets through a sandbox."""
 
 from __future__ import annotations
 
@@ -28,8 +28,8 @@ from ..sandbox.site import CompiledSite
 from .virtual_ports import VirtualPort, read_virtual_ports
 
 _INIT = 1  # of SCTP
-_ENDS = ("", "localport", "localnet", "l2gateway")  # types of ports behind which a copy has hosts
-_NO_HOST = "the copy has no hosts at ports of other zones and hardware switches"
+_ENDS = ("", "localport", "localnet", "l2gateway")  # types of ports behind which a sandbox has hosts
+_NO_HOST = "the sandbox has no hosts at ports of other zones and hardware switches"
 
 
 class Sample(NamedTuple):
@@ -88,12 +88,12 @@ class Packets:
             places = layout(southbound, network, sorted(ports.intersection(types)))
             with (
                 self._daemons.inner() as daemons,
-                closing(Sandbox(daemons, self._programs, self._schema, site, places, deliver)) as copy,
+                closing(Sandbox(daemons, self._programs, self._schema, site, places, deliver)) as sandbox,
             ):
                 hosts = Population(northbound, network, places, _unknown_receivers(sendable, known)).hosts()
                 probes = [probe(sample.example, places, number) for number, sample in enumerate(sendable)]
-                claim(copy, network, places)
-                answers = copy.examine(hosts, probes)
+                claim(sandbox, network, places)
+                answers = sandbox.examine(hosts, probes)
 
             for answer in chain.from_iterable(answers):
                 answer.arrived += [name for name, host_port in places.others.items() if host_port in answer.arrived]
@@ -104,7 +104,7 @@ class Packets:
 
 
 def _claimed(virtual_ports: Sequence[VirtualPort], network: Network, plugged: Collection[str]) -> list[str]:
-    """Return the virtual ports whose first parent has a host in the copy. This host claims their address."""
+    """Return the virtual ports whose first parent has a host in the sandbox. This host claims their address."""
     names = []
     for port in virtual_ports:
         parent = port.parents[0]
@@ -114,7 +114,7 @@ def _claimed(virtual_ports: Sequence[VirtualPort], network: Network, plugged: Co
 
 
 def _has_hosts(sample: Sample, types: Mapping[str, str]) -> bool:
-    """Return whether a network has the sender of an example, and its copy a host at each port that it needs.
+    """Return whether a network has the sender of an example, and its sandbox a host at each port that it needs.
 
     :param types: those of the ports of the network.
     """

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Virtual ports, whose address any of their parents can claim. In a new copy of a network, none has done so."""
+"""Virtual ports, whose address any of their parents can claim. In a new sandbox, none has done so."""
 
 from __future__ import annotations
 

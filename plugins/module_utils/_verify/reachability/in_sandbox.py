@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Send the packets of expectations through a copy of the network."""
+"""Send the packets of expectations through a sandbox."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ _GATEWAYS = ("chassisredirect", "l3gateway")
 
 
 class Tester(NamedTuple):
-    """Sends the packets of expectations through a copy.
+    """Sends the packets of expectations through a sandbox.
 
     :param site: where ports are in the running site, if there is one.
     :param failed: chassis that do not run.
@@ -66,7 +66,7 @@ class Tester(NamedTuple):
             needed = NeededHosts(northbound, network, checks)
             ports = needed.ports()
             foreign = [name for name in ports if network.port(name, "to")["type"] in FOREIGN]
-            if foreign:  # the copy has no other zone and no hardware switch, so it connects their hosts itself
+            if foreign:  # the sandbox has no other zone and no hardware switch, so it connects their hosts itself
                 northbound.transact([{**_ORDINARY, "where": [["name", "==", name]]} for name in foreign])
                 synchronise(northbound, "sb", lambda: self.databases.client("OVN_Southbound"))
                 network = Network(southbound, northbound)
@@ -76,8 +76,8 @@ class Tester(NamedTuple):
             usual = placements.with_tunnels(usual)
 
             def send(daemons: Daemons, places: Layout, asked: Sequence[Check]) -> Round:
-                with closing(Sandbox(daemons, self.programs, self.schema, self.databases, places)) as copy:
-                    answers = ask(copy, northbound, southbound, places, asked, needed)
+                with closing(Sandbox(daemons, self.programs, self.schema, self.databases, places)) as sandbox:
+                    answers = ask(sandbox, northbound, southbound, places, asked, needed)
                 observer = _Observer(network, places, needed, foreign, self.site, self.failed)
                 seen = {}
                 for check, of_check in zip(asked, answers):
@@ -109,9 +109,9 @@ class Tester(NamedTuple):
 
 
 class _Observer(NamedTuple):
-    """Adds to the results of a copy what is different in the site.
+    """Adds to the results of a sandbox what is different in the site.
 
-    :param foreign: the ports that lead to another zone or a hardware switch in the site, and to a host in the copy.
+    :param foreign: the ports that lead to another zone or a hardware switch in the site, and to a host in the sandbox.
     """
 
     network: Network
@@ -131,7 +131,7 @@ class _Observer(NamedTuple):
             return replace(seen, limits=self._limits(answer))
         foreign_port = self._foreign_port(check, seen, last)
         if foreign_port:
-            doubt = f"the copy cannot show how another zone or a hardware switch handles the packets of {foreign_port}"
+            doubt = f"the sandbox cannot show how another zone or a hardware switch handles packets of {foreign_port}"
             return replace(seen, doubt=doubt)
         if seen.is_evident:
             return seen
@@ -145,7 +145,7 @@ class _Observer(NamedTuple):
         return replace(answer, arrived=[port for port in answer.arrived if port not in sinks])
 
     def _limits(self, answer: ConversationResult) -> list[str]:
-        """Return why a request that has arrived in the copy may not arrive in the site."""
+        """Return why a request that has arrived in the sandbox may not arrive in the site."""
         limits = []
         for port in answer.arrived:
             is_workload = port not in self.foreign and self.network.port(port, "to")["type"] == ""
@@ -163,7 +163,7 @@ class _Observer(NamedTuple):
         return limits
 
     def _foreign_port(self, check: Check, seen: Observation, last: Optional[FlowReport]) -> Optional[str]:
-        """Return the port to another zone or a hardware switch at which the copy can have lost a packet."""
+        """Return the port to another zone or a hardware switch at which the sandbox can have lost a packet."""
         of_routers = [row["logical_port"] for row in _rows(self.network, check.via) if row["type"] in FOREIGN]
         if last and last.port in self.foreign:
             return of_routers[0] if of_routers else last.port
@@ -216,7 +216,7 @@ def _gateways(network: Network, check: Check) -> list[str]:
 
 
 def ask(
-    copy: Sandbox,
+    sandbox: Sandbox,
     northbound: Client,
     southbound: Client,
     places: Layout,
@@ -225,7 +225,7 @@ def ask(
 ) -> list[list[ConversationResult]]:
     """Return what happens to the packets of each expectation, on each of its paths."""
     network = Network(southbound, northbound)
-    if claim(copy, network, places):
+    if claim(sandbox, network, places):
         network = Network(southbound, northbound)
     answers: dict[Check, list[ConversationResult]] = {check: [] for check in checks}
     questions: dict[Check, Question] = {}
@@ -244,13 +244,13 @@ def ask(
     for gateway, using_gateway in by_gateway.items():
         for turn in needed.turns(using_gateway):
             if earlier_hosts not in (None, turn.hosts):
-                copy.forget_neighbors()
-                claim(copy, network, places)  # a sender can have taken the address of a virtual port
+                sandbox.forget_neighbors()
+                claim(sandbox, network, places)  # a sender can have taken the address of a virtual port
             earlier_hosts = turn.hosts
             # a sender does not ask itself
             asked = [check for check in turn.checks if not turn.is_at_sender(check, questions[check].destination)]
             hosts = Population(northbound, network, places, turn.hosts, gateway).hosts()
-            for check, of_check in zip(asked, copy.examine(hosts, [questions[check] for check in asked])):
+            for check, of_check in zip(asked, sandbox.examine(hosts, [questions[check] for check in asked])):
                 answers[check] += of_check
 
     for check, of_check in answers.items():
@@ -287,7 +287,7 @@ def _is_off(places: Layout, *ports: Optional[str]) -> str:
     return ""
 
 
-def claim(copy: Sandbox, network: Network, places: Layout) -> bool:
+def claim(sandbox: Sandbox, network: Network, places: Layout) -> bool:
     """Let the parents of virtual ports announce their addresses, as keepalived does. Return whether there are any."""
     has_claimed = False
     for name, parent in places.others.items():
@@ -299,11 +299,11 @@ def claim(copy: Sandbox, network: Network, places: Layout) -> bool:
         address = row["options"]["virtual-ip"]
         mac = network.addresses(network.port(parent, "to"))[0].mac
         vlan = places.parents[parent].vlan if parent in places.parents else None
-        copy.wire.send(parent, resolution(mac, address, address).frame(vlan).pack())
+        sandbox.wire.send(parent, resolution(mac, address, address).frame(vlan).pack())
         has_claimed = True
     if has_claimed:
-        finish(copy.wire)
-        copy.settle()
+        finish(sandbox.wire)
+        sandbox.settle()
     return has_claimed
 
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the ports and hosts that a copy needs for some packets."""
+"""Find the ports and hosts that a sandbox needs for some packets."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ _RELAYS = Select("DHCP_Relay", (), ("servers",))
 FOREIGN = ("remote", "vtep")  # types of ports whose hosts are behind another zone or a hardware switch
 _WORKLOADS = ("", "localport", "external", "virtual", *FOREIGN)
 _PHYSICAL = ("localnet", "l2gateway")
-_GUESSES = 8  # ports at which the copy puts one address, one after the other
+_GUESSES = 8  # ports at which the sandbox puts one address, one after the other
 
 
 class _Assumed(NamedTuple):
@@ -142,7 +142,7 @@ class NeededHosts:
     def _by_assumption(self, checks: Sequence[Check]) -> dict[_Assumed, list[Check]]:
         """Group the packets that can be sent together.
 
-        Those without assumptions come last, so that a later simulation finds no false neighbors in the copy.
+        Those without assumptions come last, so that a later simulation finds no false neighbors in the sandbox.
         """
         guessed = {candidates[0].address for candidates in self.guesses} - self._hops
         ordinary = []

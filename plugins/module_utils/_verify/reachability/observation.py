@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Turn what the hosts and flows of a copy have seen into an observation."""
+"""Turn what the hosts and flows of a sandbox have seen into an observation."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from .rule import Observation, Stop
 def observation(network: Network, answer: ConversationResult, is_unused: bool = False) -> Observation:
     """Return an observation.
 
-    :param network: that of the copy.
+    :param network: that of the sandbox.
     :param is_unused: whether no host of the real network can have the address whose MAC address the packet waits for.
     """
     last = answer.end[-1] if answer.end else None

@@ -94,7 +94,7 @@ class OnePacket:
         check = Check(0, "", self._request, ALLOW, None)
         (seen,) = observe(self._tools, [check], [Simulation(self._packet, [self._traced])])
         is_incomplete = self._traced.verdict.verdict == UNRESOLVED
-        if self._tools.is_copy and (is_incomplete or not all(observation.is_evident for observation in seen)):
+        if self._tools.is_sandbox and (is_incomplete or not all(observation.is_evident for observation in seen)):
             self._trace()  # only now, the databases have chassis and what these have learned
         outcomes = combine(self._network, Simulation(self._packet, [self._traced]), seen[:1])
         if len(seen) > 1:

@@ -51,9 +51,9 @@ class Tools(NamedTuple):
     """What answers a question.
 
     :param observe: sends real packets; `None` if only a simulation is wanted.
-    :param is_copy: whether the databases are those of the copy, which its chassis change.
-    :param of_copy: returns the tools for the databases of the copy, if these are those of a site and packets have been
-        sent.
+    :param is_sandbox: whether the databases are those of the sandbox, which its chassis change.
+    :param of_sandbox: returns the tools for the databases of the sandbox, if these are those of a site and packets
+        have been sent.
     :param knows_learned: whether the routes that the site has learned are known.
     :param network: the name of the network definition that the task has given, if there is one.
     :param site_server: the Southbound of the site, for commands that users repeat. A slice is gone by then.
@@ -63,8 +63,8 @@ class Tools(NamedTuple):
     northbound: Optional[Client]
     program: Program
     observe: Optional[Observe] = None
-    is_copy: bool = False
-    of_copy: Optional[Callable[[], Tools]] = None
+    is_sandbox: bool = False
+    of_sandbox: Optional[Callable[[], Tools]] = None
     knows_learned: bool = True
     network: Optional[str] = None
     site_server: Optional[TracedServer] = None
@@ -87,7 +87,7 @@ class Outcome:
 
     :param path: the flows that the request meets, as far as they are known.
     :param end: flows among which one has decided, if they are not those of `path`.
-    :param hints: the Northbound rows of flows that only the copy has.
+    :param hints: the Northbound rows of flows that only the sandbox has.
     :param seen: what real packets have shown, if they are right.
     :param simulated_because: why they are not, if some were to be sent.
     """
@@ -115,7 +115,7 @@ class Simulation(NamedTuple):
     error: Optional[TaskError] = None
 
     def guide(self, check: Check) -> Check:
-        """Return a check that tells the copy which ports the packet needs."""
+        """Return a check that tells the sandbox which ports the packet needs."""
         ports = []
         for outcome in self.outcomes:
             for step in outcome.path:
@@ -138,7 +138,7 @@ def simulated(tracer: Tracer, packet: Packet, traced: Traced) -> Outcome:
 def simulate(network: Network, tracer: Tracer, request: Request, is_sent: bool = True) -> Simulation:
     """Trace a packet on each of its paths.
 
-    :param is_sent: whether a host of the copy sends it as well. This host knows its neighbors in a physical network.
+    :param is_sent: whether a host of the sandbox sends it as well. This host knows its neighbors in a physical network.
     """
     sender_chooses_mac = is_sent and not request.destination_mac
     try:
@@ -198,15 +198,15 @@ def _is_only_returned(packet: Packet, traced: Traced) -> bool:
 def observe(tools: Tools, checks: Sequence[Check], simulations: Sequence[Simulation]) -> list[list[Observation]]:
     """Return what real packets show on each path; nothing if none are to be sent.
 
-    The copy is compiled from the Northbound. If its rules treat a packet differently from those in the Southbound of
+    The sandbox is compiled from the Northbound. If its rules treat a packet differently from those in the Southbound of
     the site, it proves nothing.
     """
     if not tools.observe or not checks:
         return [[] for dummy in checks]
     observed = tools.observe([simulation.guide(check) for check, simulation in zip(checks, simulations)])
     disputed = [index for index, seen in enumerate(observed) if _disagree(seen, simulations[index])]
-    if disputed and tools.of_copy:
-        with tools.of_copy().tracer() as (network, tracer, _warnings):
+    if disputed and tools.of_sandbox:
+        with tools.of_sandbox().tracer() as (network, tracer, _warnings):
             for index in disputed:
                 again = simulate(network, tracer, checks[index].request)
                 if again.outcomes and not _disagree(observed[index], again):
@@ -281,7 +281,7 @@ def _with_backend_among(traced: Sequence[Outcome], addresses: Collection[str]) -
 
 
 def _untried(traced: Sequence[Outcome], seen: Sequence[Observation]) -> Iterator[Outcome]:
-    """Return the outcomes for paths that ovn-trace knows, and the copy lacks."""
+    """Return the outcomes for paths that ovn-trace knows, and the sandbox lacks."""
     tried: set[str] = set()
     for observation in seen:
         tried.update(observation.destinations)
@@ -373,5 +373,5 @@ def _trace_ending_at(end: Sequence[Step], traced: Sequence[Outcome]) -> Optional
 
 
 def _flow(step: Step) -> tuple[object, ...]:
-    """Return what is equal for a logical flow in the site and in its copy."""
+    """Return what is equal for a logical flow in the site and in its sandbox."""
     return step.datapath, step.stage, step.priority, step.match

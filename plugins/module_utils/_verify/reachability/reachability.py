@@ -112,7 +112,7 @@ def _observe(tools: Tools, checks: Sequence[Check], simulations: list[Simulation
     Simulate those again that ovn-trace must judge, if only now its databases have chassis and what these have learned.
     """
     observed = observe(tools, checks, simulations)
-    if not tools.is_copy:
+    if not tools.is_sandbox:
         return observed
     again = [index for index, seen in enumerate(observed) if not all(path.is_evident for path in seen)]
     if again:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The rule that decides who is right about a packet: real packets in the sandbox, ovn-trace, or neither.
 
-A packet passes, is stopped by something with a name, or the answer is unknown. Silence in the copy is never an answer.
+A packet passes, is stopped by something with a name, or the answer is unknown. Silence is never an answer.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ class Stop(NamedTuple):
     :param steps: the flow that ended it, after that of the ACL which caused this.
     :param hints: the beginning of the uuid of each flow's Northbound row.
     :param is_rule: whether ACLs, port security or a policy stopped it. Otherwise it was one copy of a flood, or
-        something is missing, perhaps only in the copy.
+        something is missing, perhaps only in the sandbox.
     """
 
     steps: list[Step]
@@ -47,7 +47,7 @@ class Observation:
     :param reason: what the hosts have seen.
     :param stop: where the request ended, or, if it has arrived, a later packet.
     :param obstacle: a failed chassis or missing bridge mapping on the path.
-    :param doubt: why the copy cannot answer.
+    :param doubt: why the sandbox cannot answer.
     :param is_forced: whether the sender has sent the request without a reply to its ARP request.
     :param was_sent: whether the sender has sent the request.
     :param is_forwarded: whether the request has ended at a next hop, which would send it on.
@@ -83,9 +83,9 @@ class Observation:
 
 
 def is_unavailable(error: TaskError, deadline: float) -> bool:
-    """Return whether an error means that this host or network has no copy, or not in time.
+    """Return whether an error means that this host or network has no sandbox, or not in time.
 
-    Then ovn-trace can answer. A copy that breaks is an error.
+    Then ovn-trace can answer. A sandbox that breaks is an error.
     """
     return error.code in _UNAVAILABLE or time.monotonic() > deadline - 1
 
@@ -111,25 +111,25 @@ def who_is_right(seen: Observation, simulated: Collection[Verdict]) -> Ruling:
     if seen.doubt:
         return Ruling(SIMULATION if simulated else None, seen.doubt)
 
-    if seen.stop:  # no rule has stopped the packet: something is missing, perhaps only in the copy
+    if seen.stop:  # no rule has stopped the packet: something is missing, perhaps only in the sandbox
         last = seen.stop.steps[-1]
-        passing = _passing(simulated, waits_in_copy=last.stage.endswith("arp_request"))
+        passing = _passing(simulated, waits_in_sandbox=last.stage.endswith("arp_request"))
         if simulated and len(passing) == len(simulated):
             return Ruling(None, f"the request ended in the sandbox ({drop_reason(last)}){_objection(passing)}")
         return Ruling(PACKETS)
 
     if not seen.was_sent:
         return Ruling(None, seen.reason)
-    passing = _passing(simulated, waits_in_copy=False)
+    passing = _passing(simulated, waits_in_sandbox=False)
     why = f"{seen.reason}, and no flow in the sandbox stopped it{_objection(passing)}"
     if simulated and all(verdict.verdict in STOPPED for verdict in simulated):
         return Ruling(SIMULATION, why)
     return Ruling(None, why)
 
 
-def _passing(simulated: Collection[Verdict], waits_in_copy: bool) -> list[Verdict]:
+def _passing(simulated: Collection[Verdict], waits_in_sandbox: bool) -> list[Verdict]:
     """Return the verdicts with which a simulated packet gets further than the real one."""
-    further = (DELIVERED, ANSWERED) if waits_in_copy else (DELIVERED, ANSWERED, UNRESOLVED)
+    further = (DELIVERED, ANSWERED) if waits_in_sandbox else (DELIVERED, ANSWERED, UNRESOLVED)
     return [verdict for verdict in simulated if verdict.verdict in further]
 
 

@@ -83,7 +83,7 @@ class ConversationResult:
     seen: dict[str, str] = field(default_factory=dict)
     reason: str = ""
     unresolved: bool = False  # the sender has no MAC address for the destination or the next hop
-    doubt: str = ""  # why the copy cannot tell
+    doubt: str = ""  # why the sandbox cannot tell
     is_rejected: bool = False
     was_sent: bool = True
     is_forwarded: bool = False  # the request ended at a next hop, which would send it on

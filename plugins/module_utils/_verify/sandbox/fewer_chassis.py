@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Let one chassis of a copy do the work of several, so that the copy stays small however many chassis the site has."""
+"""Let one chassis of a sandbox do the work of several, so that it stays small however many chassis the site has."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Put hosts with the expected addresses at the ports of a copy, and hosts and routers into its physical networks."""
+"""Put hosts with the expected addresses at the ports of a sandbox, and hosts and routers into its physical networks."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def virtual_addresses(northbound: Client) -> set[str]:
 
 
 class Population:
-    """The hosts of a copy.
+    """The hosts of a sandbox.
 
     :param gateway: the router port that workloads use if their switch has several: its name or one of its addresses.
     """

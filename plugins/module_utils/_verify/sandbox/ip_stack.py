@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The hosts of a copy. They resolve MAC addresses, route and answer as an ordinary operating system does."""
+"""The hosts of a sandbox. They resolve MAC addresses, route and answer as an ordinary operating system does."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Give a copy the routes that the chassis of a site have learned, as static routes.
+"""Give a sandbox the routes that the chassis of a site have learned, as static routes.
 
 Its own chassis would remove rows of Learned_Route.
 """

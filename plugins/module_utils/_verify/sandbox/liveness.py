@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """OVN uses only the gateways, next hops and backends that it finds alive.
 
-In a copy it must find them before the first question.
+In a sandbox it must find them before the first question.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ def check_quickly(northbound: Client, failures: int = 1) -> bool:
 
 
 def assume_alive(northbound: Client, closed: Collection[tuple[str, int]]) -> None:
-    """Let routes work without their BFD sessions, for a copy that has no chassis.
+    """Let routes work without their BFD sessions, for a sandbox that has no chassis.
 
     Those to the `closed` addresses and ports stay off.
     """
@@ -104,7 +104,7 @@ class Liveness:
         return not any(row["chassis"] in failed for row in gateways)
 
     def _is_current(self, monitor: Row) -> bool:
-        """Return whether a Service_Monitor has the status of its backend, or the copy has no host for it."""
+        """Return whether a Service_Monitor has the status of its backend, or the sandbox has no host for it."""
         for host in self._hosts.get(monitor["logical_port"], ()):
             if monitor["ip"] in host.ips:
                 expected = "offline" if (monitor["ip"], monitor["port"]) in host.closed else "online"

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Let packets with `pkt.mark` enter the tunnels of a copy.
+"""Let packets with `pkt.mark` enter the tunnels of a sandbox.
 
 Unlike the kernel, Open vSwitch in user space has no route for a marked packet. No tunnel carries the mark anyway.
 """

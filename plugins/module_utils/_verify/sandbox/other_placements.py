@@ -55,7 +55,7 @@ def shares_chassis(homes: dict[str, str], pair: PortPair) -> bool:
 
 
 def remove_chassis(southbound: Client) -> None:
-    """Remove the chassis of a copy that has ended, and what they have learned, so that others can take their place."""
+    """Remove the chassis of a stopped sandbox, and what they have learned, so that others can take their place."""
     southbound.transact([{"op": "delete", "table": table, "where": []} for table in _OF_CHASSIS])
 
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Choose the chassis of a copy and their ports: as in the running site, or as the Northbound requires."""
+"""Choose the chassis of a sandbox and their ports: as in the running site, or as the Northbound requires."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ class SiteBindings:
 
         self.chassis: dict[str, str] = {}  # of each bound port
         self.parents: dict[str, str] = {}  # of virtual ports
-        self.unbound: set[str] = set()  # not the ports that only the copy has
+        self.unbound: set[str] = set()  # not the ports that only the sandbox has
         names = {row["_uuid"]: row["name"] for row in chassis}
         for row in ports:
             if row["chassis"]:
@@ -116,7 +116,7 @@ def _requested_chassis(northbound: Client) -> set[str]:
 
 
 def keep_active_gateways(northbound: Client, site: Optional[SiteBindings] = None, failed: Collection[str] = ()) -> None:
-    """Remove the other chassis of each gateway from the Northbound of a copy.
+    """Remove the other chassis of each gateway from the Northbound of a sandbox.
 
     Otherwise, the chassis would first have to find out which of them are alive.
 
@@ -152,7 +152,7 @@ def _active(members: list[Row], bound: Optional[str], failed: Collection[str]) -
 
 @dataclass
 class Layout:
-    """Where the hosts of a copy are.
+    """Where the hosts of a sandbox are.
 
     :param networks: the physical network and the VLAN of each port that leads to one.
     :param parents: the port and the VLAN through which each port of a container is reached.
@@ -178,7 +178,7 @@ class Layout:
     everywhere: frozenset[str] = frozenset()
 
     def host_port(self, port: str) -> str:
-        """Return the port at which the hosts of a port are in the copy."""
+        """Return the port at which the hosts of a port are in the sandbox."""
         return self.others.get(port, port)
 
 
@@ -191,9 +191,9 @@ def layout(
     gateways: Collection[str] = (),
     within: Optional[Collection[str]] = None,
 ) -> Layout:
-    """Return the layout of a copy.
+    """Return the layout of a sandbox.
 
-    :param southbound: that of the copy, which ovn-northd has compiled.
+    :param southbound: that of the sandbox, which ovn-northd has compiled.
     :param needed: the names of the ports that questions are about.
     :param site: the running site. Without it, ports are where the Northbound requests them.
     :param failed: chassis that do not run.

@@ -58,7 +58,7 @@ def check_loaded(client: Client, global_table: str) -> None:
 
 
 class _Watching(Client):
-    """A client of the copy, whose waits end as soon as a daemon has ended or the directory is full."""
+    """A client of the sandbox, whose waits end as soon as a daemon has ended or the directory is full."""
 
     def __init__(self, daemons: Daemons, database: str, remote: str) -> None:
         super().__init__(database, [remote], timeout=daemons.left)

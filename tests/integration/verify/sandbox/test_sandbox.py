@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The copy of a network: real daemons forward the frames of hosts, and end with the task."""
+"""The sandbox: real daemons forward the frames of hosts, and end with the task."""
 
 from __future__ import annotations
 

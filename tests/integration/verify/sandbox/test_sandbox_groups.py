@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The OpenFlow groups of load balancers in the copy of a network: those that are too large for one message, and their
+"""The OpenFlow groups of load balancers in the sandbox: those that are too large for one message, and their
 selection methods.
 """
 

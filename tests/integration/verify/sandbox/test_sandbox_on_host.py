@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The copy of a network and ovn-trace do no harm to their host, and report its faults at once."""
+"""The sandbox and ovn-trace do no harm to their host, and report its faults at once."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""An answer needs evidence: networks that a copy must invent a part of, and daemons of the copy that stall or die."""
+"""An answer needs evidence: networks that a sandbox must invent a part of, and its daemons that stall or die."""
 
 from __future__ import annotations
 
@@ -92,7 +92,7 @@ def dhcp(name: str, net: int, **options: str) -> Row:
 
 
 def untidy() -> Document:
-    """Return independent networks, each with something that a copy can miss."""
+    """Return independent networks, each with something that a sandbox can miss."""
     net = Document()
     # An uplink with both IP versions and two IPv4 networks, a link-local next hop, and a next hop outside the network
     # of its port.
@@ -394,7 +394,7 @@ def test_learned_route(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     ]
     document["logical_switches"][0]["acls"] = [acl(f"ip4.dst == {FAR} && tcp.dst == 443", "drop", 1, "from-lport")]
     assert [row["to"] for row in preview(site, document, sb_remotes=site.sb.remotes)["closed"]] == [["public"]]
-    # A copy that lacks something of the site ends the packet at the routing table, which is no evidence.
+    # A sandbox that lacks something of the site ends the packet at the routing table, which is no evidence.
     monkeypatch.setattr(
         "ansible_collections.northbound.ovn.plugins.module_utils._task.sandbox_site.add_learned_routes",
         lambda *dummy: None,
@@ -405,7 +405,7 @@ def test_learned_route(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_southbound_that_is_behind(site: Site) -> None:
-    """The Northbound has an ACL that ovn-northd has not compiled. The copy drops the packet, and the site does not."""
+    """The Northbound has an ACL that ovn-northd has not compiled. Only the sandbox drops the packet."""
     where = deploy(site, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]))
     site.northd.stop()
     site.nb.ctl("acl-add", "s1", "from-lport", "1", "tcp.dst == 22", "drop")
@@ -623,14 +623,16 @@ def test_number_of_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> N
     assert ["at most 16" in text for text in warning_texts(found)] == [True]
 
 
-def _daemons(copy: Sandbox, name: str) -> list[int]:
-    return [chassis._controller if name == "ovn-controller" else chassis._switch for chassis in copy._chassis.values()]
+def _daemons(sandbox: Sandbox, name: str) -> list[int]:
+    return [
+        chassis._controller if name == "ovn-controller" else chassis._switch for chassis in sandbox._chassis.values()
+    ]
 
 
 @pytest.mark.parametrize("name", ["ovn-controller", "ovs-vswitchd"])
 @pytest.mark.slow
 def test_stalled_daemon(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """The daemon stands still from the first packet until the copy waits for it."""
+    """The daemon stands still from the first packet until the sandbox waits for it."""
     stalled: list[int] = []
     ask, settle = Sandbox.ask_at_once, Sandbox.settle
 
@@ -638,24 +640,24 @@ def test_stalled_daemon(name: str, tmp_path: Path, monkeypatch: pytest.MonkeyPat
         for pid in stalled:
             os.kill(pid, signal.SIGCONT)
 
-    def stalling(copy: Sandbox, *given: Any) -> Any:
+    def stalling(sandbox: Sandbox, *given: Any) -> Any:
         if not stalled:
-            answer_, flow_reports = copy._answer, copy.wire.flow_reports
-            stalled.extend(_daemons(copy, name))
+            answer_, flow_reports = sandbox._answer, sandbox.wire.flow_reports
+            stalled.extend(_daemons(sandbox, name))
 
             def once(*some: Any) -> Any:
-                copy._answer = answer_
+                sandbox._answer = answer_
                 for pid in stalled:
                     os.kill(pid, signal.SIGSTOP)
                 return answer_(*some)
 
-            copy._answer = once
+            sandbox._answer = once
             if name == "ovs-vswitchd":
-                monkeypatch.setattr(copy.wire, "flow_reports", lambda: (resume(), flow_reports())[1])
-        return ask(copy, *given)
+                monkeypatch.setattr(sandbox.wire, "flow_reports", lambda: (resume(), flow_reports())[1])
+        return ask(sandbox, *given)
 
     monkeypatch.setattr(Sandbox, "ask_at_once", stalling)
-    monkeypatch.setattr(Sandbox, "settle", lambda copy: (resume(), settle(copy))[1])
+    monkeypatch.setattr(Sandbox, "settle", lambda sandbox: (resume(), settle(sandbox))[1])
     given = options(NEWEST, tmp_path, outbound(static_routes=[route("0.0.0.0/0", "192.0.2.254")]), monkeypatch)
     found = run_module(
         "reachability",
@@ -676,7 +678,9 @@ def test_daemon_that_dies(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> No
     monkeypatch.setattr(
         Sandbox,
         "ask_at_once",
-        lambda copy, *given: (os.kill(_daemons(copy, "ovs-vswitchd")[0], signal.SIGKILL), ask(copy, *given))[1],
+        lambda sandbox, *given: (os.kill(_daemons(sandbox, "ovs-vswitchd")[0], signal.SIGKILL), ask(sandbox, *given))[
+            1
+        ],
     )
     found = run_module(
         "reachability",

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The hosts of a copy talk to each other through a switch that can lose, reject and translate packets."""
+"""The hosts of a sandbox talk to each other through a switch that can lose, reject and translate packets."""
 
 from __future__ import annotations
 

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Find ports that have an address which a packet needs, besides its owner.
 
-OVN creates equal flows for both ports, and each chassis uses one of them. Neither ovn-trace nor a copy of the network
+OVN creates equal flows for both ports, and each chassis uses one of them. Neither ovn-trace nor a sandbox
 tells which.
 """
 

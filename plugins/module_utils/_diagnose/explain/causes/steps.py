@@ -37,8 +37,8 @@ from .sync import outdated_southbound
 class _Step(NamedTuple):
     """A search for one cause.
 
-    :param despite_reply: whether it also runs if packets in a copy of the network have got a reply. They are right
-        about the rules, but the copy has other chassis and physical networks, and sends no data.
+    :param despite_reply: whether it also runs if packets in a sandbox have got a reply. They are right
+        about the rules, but the sandbox has other chassis and physical networks, and sends no data.
     """
 
     find: Callable[[ConnectionPath], Iterator[Fault]]
@@ -50,7 +50,7 @@ _STEPS_OF_THE_REQUEST = (
     _Step(ports.sender_is_down, despite_reply=True),
     _Step(ports.gateway_is_unusable, despite_reply=True),
     _Step(physical.entrance_lacks_mapping),
-    # Whether it can get to another network. In a copy, another host can reply.
+    # Whether it can get to another network. In a sandbox, another host can reply.
     _Step(peers.networks_are_not_connected, despite_reply=True),
     # Load balancers that it passes
     _Step(load_balancers.passed_balancer_has_no_backend),
@@ -61,7 +61,7 @@ _STEPS_OF_THE_REQUEST = (
     _Step(routes.next_hop_is_the_router_itself),
     _Step(routes.next_hop_is_in_no_network),
     _Step(routes.port_has_no_peer),
-    _Step(nat.snat_has_no_gateway, despite_reply=True),  # unlike the internet, a copy routes private addresses back
+    _Step(nat.snat_has_no_gateway, despite_reply=True),  # unlike the internet, a sandbox routes private addresses back
     # A flow drops it: first the reasons that tell more than the flow
     _Step(drops.receiver_is_disabled),
     _Step(drops.receiver_is_missing),

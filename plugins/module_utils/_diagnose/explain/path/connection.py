@@ -158,7 +158,7 @@ class ConnectionPath:
     :param trace: the result of ovn-trace.
     :param trace_to_exit: the same, but continued up to the physical network if the packet waits for its next hop there.
     :param answer: the result of real packets in the sandbox, for a backend that fails if there is one.
-        Without a copy, this is `trace`.
+        Without a sandbox, this is `trace`.
     :param ports: the sender, the gateways and the receivers in this order, by name.
     :param ends: the ports of workloads at which the trace ends, or would end if the packet was not dropped before them.
     :param disabled: the disabled ports of all switches and routers.

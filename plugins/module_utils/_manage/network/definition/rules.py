@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Read the options `security_groups` and `unmatched`. Pure.
 
-The filter `security_groups` checks the keys that it knows. A network definition adds `action` and `except`, and more words
-for the other end of a connection.
+The `security_groups` filter checks the keys that it knows. A network definition adds `action` and `except`, and more
+words for the other end of a connection.
 """
 
 from __future__ import annotations
