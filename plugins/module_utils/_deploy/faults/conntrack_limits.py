@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from ..._base.program.run import PATIENCE, Run
 from ..._ovn.command import on_host
 from ..._ovn.fault import Code, Fault, Stops
-from ..ovs.conntrack import fill, is_zone_of_port
+from ..ovs.conntrack_table import fill, is_zone_of_port
 from ..ovs.controller_status import LocalStatus, integration_bridge
 from ..ovs.finding import Results
 

@@ -11,10 +11,10 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 from datetime import datetime, timezone
 from itertools import islice
-from typing import Any, NamedTuple, Optional
+from typing import Any, NamedTuple
 
-from ..._base.program.run import PATIENCE, Run
-from ..._base.untrusted_files import read_text
+from ..._base.program.run import Run
+from .conntrack_table import is_zone_of_port
 
 PEERS = 1000  # addresses that are listed for the same service
 NUMBERS = 100  # services that are listed for the same two addresses
@@ -100,11 +100,6 @@ def record(run: Run, seconds: float, interval: float) -> tuple[TrackedConnection
         time.sleep(pause)  # the table is sampled, and reading it must leave the CPU mostly idle
 
 
-def is_zone_of_port(name: str) -> bool:
-    """Return whether ovn-controller's name of a zone is that of a logical port, and not of a router or switch."""
-    return not name.endswith(("_dnat", "_snat"))
-
-
 def _tracked(run: Run) -> Iterator[TrackedConnection]:
     """Return the connections that are tracked now."""
     zones = {}
@@ -114,23 +109,6 @@ def _tracked(run: Run) -> Iterator[TrackedConnection]:
             zones[number] = name
     for datapath in _output(run, ["ovs-appctl", "-T", "10", "dpctl/dump-dps"]).split():
         yield from connections(_output(run, ["ovs-appctl", "-T", "60", "dpctl/dump-conntrack", datapath]), zones)
-
-
-def fill(run: Run, is_userspace: bool) -> Optional[dict[str, int]]:
-    """Return how many connections the datapath tracks, and the limit; `None` if they cannot be read.
-
-    The kernel tracks those of its own datapath.
-    """
-    try:
-        if is_userspace:
-            count = _output(run, ["ovs-appctl", PATIENCE, "dpctl/ct-get-nconns", "netdev@ovs-netdev"])
-            limit = _output(run, ["ovs-appctl", PATIENCE, "dpctl/ct-get-maxconns", "netdev@ovs-netdev"])
-        else:
-            count = read_text("/proc/sys/net/netfilter/nf_conntrack_count")
-            limit = read_text("/proc/sys/net/netfilter/nf_conntrack_max")
-        return {"count": int(count), "limit": int(limit)}
-    except (UnreadableConntrack, OSError, ValueError):
-        return None
 
 
 def _output(run: Run, command: list[str]) -> str:

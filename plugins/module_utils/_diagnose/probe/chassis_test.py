@@ -11,7 +11,7 @@ from contextlib import ExitStack, suppress
 from typing import Any, Optional
 
 from ..._base.program.run import Run
-from ..._deploy.ovs.conntrack import fill
+from ..._deploy.ovs.conntrack_table import fill
 from . import flow_trace, packet_sockets, socket_holder, switch
 from .neighbor_queries import NeighborQueries, QueriedHost, hosts_by_interface
 from .places import ListenPoint, listen, numbers_of, open_places
