@@ -33,12 +33,6 @@ options:
   now:
     description: Reference time in UTC to compare the host's clock with, for instance C(2026-12-17T06:02:10.123456).
     type: str
-  probe_tunnels:
-    description:
-      - Whether to send a small packet through each tunnel to another chassis, which drops it. The option
-        O(northbound.ovn.controller_info#module:probed) then shows on the other chassis whether it arrived.
-    type: bool
-    default: false
 extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.info
@@ -139,10 +133,6 @@ hostname:
   returned: success
   type: str
   sample: h1.example.net
-probed:
-  description: Whether a packet was sent through all tunnels, if O(probe_tunnels=true).
-  returned: success
-  type: bool
 clock:
   description: Seconds that the host's clock is ahead of O(now), including the time that it took to start this module.
   returned: success
@@ -172,7 +162,6 @@ def main() -> None:
             "db": {"type": "str", "default": DB},
             "directory": {"type": "path", "default": "/var/lib/ovn"},
             "now": {"type": "str"},
-            "probe_tunnels": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )
