@@ -28,7 +28,7 @@ def check(run: Run, local: LocalStatus) -> Results:
     table = fill(run, is_userspace)
     faults = []
     if table and _is_full(table["count"], table["limit"]):
-        faults.append(_full_table(table["count"], table["limit"], is_userspace))
+        faults.append(_full_table(table["count"], table["limit"], is_userspace, datapath))
     faults += _full_zones(run, datapath, integration_bridge(local.external_ids))
     yield from faults
     if table and table["limit"] and not faults:
@@ -39,7 +39,7 @@ def _is_full(count: int, limit: int) -> bool:
     return limit > 0 and count >= _FULL * limit
 
 
-def _full_table(count: int, limit: int, is_userspace: bool) -> Fault:
+def _full_table(count: int, limit: int, is_userspace: bool, datapath: str) -> Fault:
     text = (
         "The connection tracking table is full, so new connections through stateful ACLs, "
         "NAT and load balancers can fail."
@@ -49,7 +49,7 @@ def _full_table(count: int, limit: int, is_userspace: bool) -> Fault:
     else:
         command = on_host("sysctl", "-w", f"net.netfilter.nf_conntrack_max={_raised(limit)}")
     remedy = (
-        "Find the workload with the most connections with northbound.ovn.internal_conntrack_info, "
+        f"Find the address with the most connections in the output of ovs-appctl dpctl/dump-conntrack {datapath}, "
         "or raise the limit until the next restart."
     )
     seen = f"It has {count} of {limit} entries."
