@@ -63,7 +63,7 @@
       changed_when: false # it only reads
       check_mode: false
 
-    - name: Read what the roles have recorded
+    - name: Read what the roles have installed
       northbound.ovn.internal_installation:
         state: absent
       register: __ovn_recorded
@@ -218,7 +218,7 @@
         removes: "{{ __ovn_here.moved | first }}" # lets check mode predict the change
       when: __ovn_here.moved | length > 0
 
-    - name: Remove the files that the roles have recorded
+    - name: Remove the files that the roles have installed
       northbound.ovn.internal_installation:
         state: absent
 

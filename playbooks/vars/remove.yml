@@ -1,5 +1,5 @@
 ---
-# What the playbook removes beside the items that a host has recorded from the lists of its roles. An item of a list needs no entry here.
+# What the playbook removes beside the items that the internal_installation module knows. An item of a list needs no entry here.
 
 # Units that stop in this order, also on a host without records. Open vSwitch keeps running.
 __ovn_units:
@@ -37,7 +37,7 @@ __ovn_units:
   - northbound-ovn-guard.service
 
 __ovn_issued: "{{ ovn_tls | default(true) | bool and ovn_pki_mode | default('authority') == 'authority' }}" # whether the role ovn_pki issues the certificates
-__ovn_files: "{{ __ovn_unrecorded_files + __ovn_state_files + (__ovn_certificates if __ovn_issued else []) }}"
+__ovn_files: "{{ __ovn_state_files + (__ovn_certificates if __ovn_issued else []) }}"
 
 # What programs, modules and playbooks create.
 __ovn_state_files:
@@ -53,59 +53,9 @@ __ovn_state_files:
   - /var/lib/ovn/.*.~lock~
   - "{{ ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem') | dirname }}/ca-without-chassis.pem"
   - /etc/ovn/tls/interconnect-ca.pem
+  - "{{ ovn_metrics_directory | default('/var/lib/prometheus/node-exporter') }}/ovn.prom"
   - /run/northbound-ovn-reloads
   - /var/lib/northbound-ovn
-
-# What a host can have from releases that kept no record. This list is complete.
-__ovn_unrecorded_files:
-  - /etc/apt/apt.conf.d/52northbound-ovn
-  - /etc/needrestart/conf.d/northbound-ovn.conf
-  - /etc/cni/net.d/05-northbound-ovn-cluster.conflist
-  - /etc/cni/net.d/80-northbound-ovn.conflist
-  - /etc/default/ovn-host
-  - /etc/sysconfig/ovn-controller
-  - /etc/systemd/system/northbound-ovn-guard.service
-  - /etc/systemd/system/nftables.service.d/northbound-ovn.conf
-  - /etc/systemd/system/ovn-backup@.service
-  - /etc/systemd/system/ovn-backup@.timer
-  - /etc/systemd/system/ovn-bgp.service
-  - /etc/systemd/system/ovn-controller.service.d/northbound.conf
-  - /etc/systemd/system/ovn-controller-vtep.service
-  - /etc/systemd/system/ovn-docker.service
-  - /etc/systemd/system/ovn-docker.socket
-  - /etc/systemd/system/ovn-evpn@.service
-  - /etc/systemd/system/ovn-frr-*.service
-  - /etc/systemd/system/ovn-ic.service.d/northbound.conf
-  - /etc/systemd/system/ovn-ingress-filter.service
-  - /etc/systemd/system/ovn-kubernetes.service
-  - /etc/systemd/system/ovn-kubernetes-node.service
-  - /etc/systemd/system/ovn-libvirt.service
-  - /etc/systemd/system/ovn-metrics.service
-  - /etc/systemd/system/ovn-metrics.timer
-  - /etc/systemd/system/ovn-northd.service.d/northbound.conf
-  - /etc/systemd/system/ovn-ovsdb-server-*.service.d/northbound.conf
-  - /etc/systemd/system/ovn-ovsdb-server-*.service # on Enterprise Linux, and of relays
-  - /etc/systemd/system/ovn-underlay.service
-  - /etc/systemd/system/ovn-uplinks.service
-  - /etc/systemd/system/pvenetcommit.service.d/northbound-ovn.conf
-  - /etc/apparmor.d/abstractions/frr.d/northbound-ovn
-  - /etc/ovn-bgp.conf
-  - /etc/ovn-frr.conf
-  - /etc/ovn/kubernetes.json
-  - /etc/ovn/kubernetes.kubeconfig
-  - /opt/cni/bin/northbound-ovn
-  - /usr/lib/ocf/resource.d/northbound/ovndb-servers
-  - /usr/local/lib/ovn-active-backup.sh
-  - /usr/local/lib/ovn-backup.sh
-  - /usr/local/lib/ovn-kubernetes.pyz
-  - /usr/local/lib/ovn-underlay.py
-  - /usr/local/lib/ovn-uplinks
-  - /usr/local/lib/ovn_metrics.py
-  - /usr/local/libexec/netavark/ovn
-  - /usr/local/libexec/ovn
-  - /usr/local/sbin/ovn-backup.sh
-  - /var/lib/ovn-underlay
-  - "{{ ovn_metrics_directory | default('/var/lib/prometheus/node-exporter') }}/ovn.prom"
 
 # The keys and certificates that the role ovn_pki has issued, also those from before and during a rotation.
 __ovn_certificates: >-

@@ -10,14 +10,13 @@ module: internal_installation
 short_description: "Internal: Install the list of a role"
 version_added: 1.0.0
 description:
-  - Gives a host the files, links and systemd units in the list of a role, and removes those that have left the list.
-  - Restarts each service that has a file which is newer than its process.
-  - C(docs/development/change-a-role.md) in the directory of the collection describes the keys of a list.
+  - Installs the files and systemd units in a role's list, restarts outdated services, and removes obsolete files.
+  - C(docs/development/change-a-role.md) describes the keys of a list.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
   list:
-    description: The list of a role. Without it, O(state=absent) removes all that the host has recorded.
+    description: The list of a role. Without it, O(state=absent) removes what any role of any release has installed.
     type: dict
   state:
     description: With V(absent), no part of the list is wanted.
@@ -41,37 +40,28 @@ options:
     elements: str
     default: []
   restart:
-    description: Services to restart or reload also if their files have not changed.
+    description: Services to restart or reload even if their files have not changed.
     type: list
     elements: str
     default: []
-  records:
-    description: The directory in which the host records what each list has installed.
+  root:
+    description: For tests, the directory that contains the records and the files of old releases.
     type: path
-    default: /var/lib/northbound-ovn
+    default: /
   contents:
-    description: The contents of the files in Base64, by checksum. The controller sets it.
+    description: The contents of the files in Base64, by checksum. The action plugin sets it.
     type: dict
     default: {}
 extends_documentation_fragment:
   - northbound.ovn._attributes
-seealso:
-  - module: northbound.ovn.internal_deployment_info
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
-- name: Install a program, and run it as a service
+- name: Write the files of the ovn_northd role
   northbound.ovn.internal_installation:
-    list:
-      role: ovn_controller
-      name: example
-      parts:
-        - name: watchdog
-          files:
-            - {path: /usr/local/sbin/ovn-watchdog, src: ovn-watchdog, mode: "0755"}
-            - {path: /etc/systemd/system/ovn-watchdog.service, template: ovn-watchdog.service.j2}
-          services:
-            - name: ovn-watchdog
+    list: "{{ __ovn_northd_list }}"
+    steps: [files]
 """
 
 RETURN = r"""
@@ -80,17 +70,14 @@ paths:
   returned: success
   type: list
   elements: str
-  sample: [/etc/systemd/system/ovn-watchdog.service]
 services:
-  description: The commands of systemctl for each unit that has changed.
+  description: The systemctl commands for each changed unit.
   returned: success
   type: dict
-  sample: {ovn-watchdog: [start, enable]}
 outdated:
   description: The daemons that their role has to restart, each with the reason.
   returned: success
   type: dict
-  sample: {ovn-controller: /etc/default/ovn-host is newer than its process}
 diagnostics:
   description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
   returned: if there are such warnings
@@ -105,7 +92,12 @@ quick_start()
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation import model, record, report
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation import (
+    model,
+    old_hosts,
+    record,
+    report,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.apply import apply_plan
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.plan import (
     STEPS,
@@ -117,7 +109,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_modul
 
 
 def install(module: AnsibleModule) -> dict[str, Any]:
-    """Plan and apply the given list, or each recorded one."""
+    """Plan and apply the given list, or remove all that the host has."""
     params = module.params
     scope = InstallationScope(
         steps=params["steps"],
@@ -126,22 +118,25 @@ def install(module: AnsibleModule) -> dict[str, Any]:
         restart=params["restart"],
         absent=params["state"] == "absent",
         check_mode=module.check_mode,
+        root=params["root"].rstrip("/"),
     )
-    records = record.read_all(params["records"])
+    directory = scope.root + record.DIRECTORY
+    records = record.read_all(directory)
     if params["list"] is None:
         role_lists = [model.RoleList(name) for name in records]
+        role_lists.append(old_hosts.unrecorded_list(scope.root))
     else:
         role_lists = [model.parse_list(params["list"])]
 
     result: dict[str, Any] = {"changed": False, "paths": [], "services": {}, "outdated": {}}
     for role_list in role_lists:
         plan = make_plan(module.run_command, role_list, records, scope)
+        # In check mode, the paths that an earlier list would remove still exist.
+        plan.removals = [path for path in plan.removals if path not in result["paths"]]
         if module._diff:
             result.setdefault("diff", []).extend(report.diffs(plan, params["contents"]))
         if not module.check_mode:
-            warnings = apply_plan(
-                module.run_command, plan, scope, params["contents"], params["records"], role_list.name
-            )
+            warnings = apply_plan(module.run_command, plan, scope, params["contents"], directory, role_list.name)
             warn(module, warnings)
         records[role_list.name] = plan.record
         result["paths"] += plan.paths
@@ -163,7 +158,7 @@ def main() -> None:
             "parts": {"type": "list", "elements": "str", "default": []},
             "except_parts": {"type": "list", "elements": "str", "default": []},
             "restart": {"type": "list", "elements": "str", "default": []},
-            "records": {"type": "path", "default": record.DIRECTORY},
+            "root": {"type": "path", "default": "/"},
             "contents": {"type": "dict", "default": {}, "no_log": True},
         },
         required_if=[("state", "present", ["list"])],

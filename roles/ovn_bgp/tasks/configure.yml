@@ -24,5 +24,5 @@
 - name: Write the BIRD unit
   northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
-    parts: "{{ __ovn_bgp_bird_parts }}"
+    parts: [bird]
     steps: [files]

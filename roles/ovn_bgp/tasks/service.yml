@@ -2,6 +2,6 @@
 - name: Start BIRD, or reload it, which keeps its sessions
   northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
-    parts: "{{ __ovn_bgp_bird_parts }}"
+    parts: [bird]
     steps: [services]
     restart: "{{ ['ovn-bgp'] if __ovn_bgp_written | default({}) is changed else [] }}" # check mode has not written the file

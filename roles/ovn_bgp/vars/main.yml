@@ -14,11 +14,7 @@ __ovn_bgp_list:
       services:
         - {name: ovn-bgp, on_change: reload}
 
-    # Earlier releases have left this copy of the configuration, which has passwords.
-    - name: old_copy
-      wanted: false
-      leftovers: ["{{ __ovn_bgp_directory }}/bird.conf"]
-
+    # The tasks in tasks/evpn/ change this part and all that follow.
     - name: devices
       wanted: "{{ __ovn_bgp_connects }}"
       files:
@@ -55,9 +51,6 @@ __ovn_bgp_list:
       leftovers: ["{{ __ovn_bgp_frr_copy }}", "{{ __ovn_bgp_frr_copy }}.new"]
       services:
         - {name: ovn-frr-bgpd, on_change: reload}
-
-# The tasks in tasks/evpn/ change all other parts.
-__ovn_bgp_bird_parts: [bird, old_copy]
 
 # What the role does on this host.
 __ovn_bgp_connects: "{{ ovn_bgp_state == 'present' and ovn_bgp_evpn | length > 0 }}"

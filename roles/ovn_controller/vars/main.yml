@@ -137,28 +137,6 @@ __ovn_controller_list:
       files:
         - {path: /usr/local/libexec/ovn/jump.py, template: programs/jump.py.j2, mode: "0755"}
 
-    # What a host can have from releases that kept no record.
-    - name: unrecorded
-      wanted: false
-      also_if_exists: [/usr/local/libexec/ovn/kubernetes_node.py] # that of such a release imports some of them
-      leftovers:
-        - /usr/local/lib/ovn-uplinks/uplink_chains.py
-        - /usr/local/lib/ovn-uplinks/uplink_conntrack.py
-        - /usr/local/lib/ovn-uplinks/uplink_firewalld.py
-        - /usr/local/lib/ovn-uplinks/uplink_firewalls.py
-        - /usr/local/lib/ovn-uplinks/uplink_forwarding.py
-        - /usr/local/lib/ovn-uplinks/uplink_links.py
-        - /usr/local/lib/ovn-uplinks/uplink_rules.py
-        - /usr/local/lib/ovn-uplinks/uplink_steps.py
-        - /usr/local/libexec/ovn/attachments.py
-        - /usr/local/libexec/ovn/chassis.py
-        - /usr/local/libexec/ovn/cni.py
-        - /usr/local/libexec/ovn/databases.py
-        - /usr/local/libexec/ovn/devices.py
-        - /usr/local/libexec/ovn/links.py
-        - /usr/local/libexec/ovn/port_settings.py
-        - /usr/local/libexec/ovn/workload.py
-
 # What the chassis is planned from. The module internal_deployment_info adds what only the host knows.
 __ovn_controller_settings:
   state: "{{ ovn_controller_state }}"

@@ -2,4 +2,4 @@
 - name: Install the backup program, and start or stop its timers
   northbound.ovn.internal_installation:
     list: "{{ __ovn_databases_list }}"
-    parts: [backup, unrecorded_backup]
+    parts: [backup]

@@ -24,7 +24,7 @@
 - name: Write the files of the database servers
   northbound.ovn.internal_installation:
     list: "{{ __ovn_databases_list }}"
-    except_parts: [backup, unrecorded_backup]
+    except_parts: [backup]
     steps: [files]
 
 - name: Install OVN's central packages

@@ -9,5 +9,5 @@
 - name: Start the database servers, unless Pacemaker starts them
   northbound.ovn.internal_installation:
     list: "{{ __ovn_databases_list }}"
-    except_parts: [backup, unrecorded_backup]
+    except_parts: [backup]
     steps: [daemons, services]

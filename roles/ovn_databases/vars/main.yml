@@ -57,11 +57,6 @@ __ovn_databases_list:
           running: "{{ __ovn_databases_backs_up }}"
           enabled: "{{ __ovn_databases_backs_up }}"
 
-    # What a host can have from releases that kept no record.
-    - name: unrecorded_backup
-      wanted: false
-      leftovers: [/usr/local/lib/ovn-backup.sh]
-
 # The group whose hosts have the databases. The role ovn_interconnect replaces it.
 __ovn_databases_group: ovn_central
 __ovn_databases_databases: "{{ __ovn_names_databases[__ovn_databases_group] }}"

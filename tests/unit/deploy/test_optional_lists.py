@@ -37,7 +37,7 @@ def predict(directory: Path, role: str, variables: dict[str, Any], state: str = 
     (directory / "systemctl").write_text(SYSTEMCTL)
     (directory / "systemctl").chmod(0o755)
     (directory / "hosts").write_text(INVENTORY)
-    options = {"list": f"{{{{ __{role}_list }}}}", "state": state, "records": str(directory / "records")}
+    options = {"list": f"{{{{ __{role}_list }}}}", "state": state, "root": str(directory)}
     saving = {"dest": str(directory / "result.json"), "content": "{{ result | to_json }}"}
     play = {
         "hosts": "c1",
@@ -103,9 +103,11 @@ def test_ipsec_restarts_for_a_new_certificate(is_new: bool, tmp_path: Path) -> N
 
 
 def test_bird_reloads_and_loses_the_passwords_of_earlier_releases(tmp_path: Path) -> None:
-    (tmp_path / "bird.conf").write_text("password")
-    result = predict(tmp_path, "ovn_bgp", {**DEBIAN, "__ovn_bgp_directory": str(tmp_path)})
-    assert result["paths"] == [f"{UNITS}/ovn-bgp.service", str(tmp_path / "bird.conf")]
+    copy = tmp_path / "run/ovn-bgp/bird.conf"
+    copy.parent.mkdir(parents=True)
+    copy.write_text("password")
+    result = predict(tmp_path, "ovn_bgp", DEBIAN)
+    assert result["paths"] == [f"{UNITS}/ovn-bgp.service", str(copy)]
     assert result["services"]["ovn-bgp"] == ["reload"]
 
 

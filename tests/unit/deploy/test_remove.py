@@ -16,6 +16,7 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.old_hosts import UNRECORDED
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.removal.plan import removal_plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.removal.script import LIST, removal_script
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
@@ -221,7 +222,7 @@ def test_files_of_the_roles() -> None:
     variables = (ROOT / "playbooks/vars/remove.yml").read_text() + removal_script([], [], [], [], "")
     for file in ROOT.glob("roles/*/vars/**/*.yml"):
         variables += str([value for name, value in yaml.safe_load(file.read_text()).items() if name.endswith("_list")])
-    known = [*OTHERS, *re.findall(r"/(?:etc|usr|var)/[\w./@*~-]+", variables)]
+    known = [*OTHERS, *UNRECORDED, *re.findall(r"/(?:etc|usr|var)/[\w./@*~-]+", variables)]
     found = {
         path.rstrip("/."): file
         for file in [*ROOT.glob("roles/*/[dtv]*/*.yml"), *ROOT.glob("roles/ovn_names/vars/main/*.yml")]
@@ -354,11 +355,7 @@ def _files_of_the_ca() -> set[str]:
 
 def test_directories() -> None:
     """After its files, the playbook removes the directory of each drop-in that a role writes."""
-    parents = {
-        path.rpartition("/")[0]
-        for path in VARIABLES["__ovn_unrecorded_files"]
-        if ".d/" in path and path.startswith("/etc/systemd/")
-    }
+    parents = {path.rpartition("/")[0] for path in UNRECORDED if ".d/" in path and path.startswith("/etc/systemd/")}
     assert parents
     assert [path for path in parents if not any(fnmatch(path, name) for name in VARIABLES["__ovn_directories"])] == []
 

@@ -17,13 +17,14 @@ from ..difference import Difference, DifferenceKind
 from ..ovs.daemons import option_differences
 from . import files, systemd
 from .model import ListedFile, ListedUnit, ListPart, Removal, RoleList
+from .old_hosts import OBSOLETE
 from .record import ListRecord, RecordedPart
 
 STEPS = ("files", "daemons", "services")
 
 
 class InstallationScope(NamedTuple):
-    """What a task does with a list: the options of the module installation."""
+    """What a task does with a list: the options of the internal_installation module."""
 
     steps: Collection[str] = STEPS
     parts: Collection[str] = ()
@@ -31,6 +32,7 @@ class InstallationScope(NamedTuple):
     restart: Collection[str] = ()
     absent: bool = False
     check_mode: bool = True
+    root: str = ""
 
     @property
     def foresees_files(self) -> bool:
@@ -113,6 +115,7 @@ def make_plan(
         plan.stops += systemd.changes(ListedUnit(name, running=False, enabled=False), states[name])
     if "files" in scope.steps:
         _plan_writes(plan, parts)
+        _add_obsolete_files(going, needed, role_list, scope)
         _plan_removals(plan, going, needed)
     for part in parts:
         change_times = _change_times(role_list, part, entries[part.name], scope)
@@ -175,6 +178,21 @@ def _plan_writes(plan: InstallationPlan, parts: list[ListPart]) -> None:
             elif reasons:
                 plan.writes[file] = reasons
                 plan.record.parents = sorted({*plan.record.parents, *files.missing_parents(file.path)})
+
+
+def _add_obsolete_files(
+    going: RecordedPart, needed: RecordedPart, role_list: RoleList, scope: InstallationScope
+) -> None:
+    """Remove the obsolete files of the parts in the scope. Those in use stay, even if the record lists them."""
+    for obsolete in OBSOLETE:
+        part = obsolete.removed_with.get(role_list.name)
+        if part is None or not scope.includes(part):
+            continue
+        paths = obsolete.existing(scope.root)
+        if paths and obsolete.is_in_use(scope.root, replaced=going.paths):
+            needed.paths += paths
+        else:
+            going.paths += paths
 
 
 def _plan_removals(plan: InstallationPlan, going: RecordedPart, needed: RecordedPart) -> None:

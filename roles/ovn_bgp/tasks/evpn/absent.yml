@@ -2,7 +2,7 @@
 - name: Stop FRR and remove the network devices
   northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
-    except_parts: "{{ __ovn_bgp_bird_parts }}"
+    except_parts: [bird]
     steps: [services]
     state: absent
   when: __ovn_bgp_existing_units | length > 0
@@ -17,5 +17,5 @@
 - name: Remove the FRR and network device files
   northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
-    except_parts: "{{ __ovn_bgp_bird_parts }}"
+    except_parts: [bird]
     state: absent

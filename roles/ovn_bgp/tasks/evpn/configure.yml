@@ -38,5 +38,5 @@
 - name: Write the FRR and network device units
   northbound.ovn.internal_installation:
     list: "{{ __ovn_bgp_list }}"
-    except_parts: "{{ __ovn_bgp_bird_parts }}"
+    except_parts: [bird]
     steps: [files]

@@ -24,7 +24,6 @@ OWNER = {"owner": pwd.getpwuid(os.getuid()).pw_name, "group": grp.getgrgid(os.ge
 
 
 def test_lifecycle(tmp_path: Path) -> None:
-    records = str(tmp_path / "records")
     settings, key, old = (tmp_path / "etc" / name for name in ("settings", "key", "old"))
     kept = [
         {"path": str(settings), "content": "host={{ inventory_hostname }}\n", **OWNER},
@@ -35,7 +34,7 @@ def test_lifecycle(tmp_path: Path) -> None:
     def task(files, changes, check=False):
         role_list = {"role": "ovn_controller", "name": "example", "parts": [{"name": "main", "files": files}]}
         return {
-            "northbound.ovn.internal_installation": {"list": role_list, "records": records},
+            "northbound.ovn.internal_installation": {"list": role_list, "root": str(tmp_path)},
             "check_mode": check,
             "register": "result",
             "failed_when": f"result is failed or result.paths | map('basename') | sort != {changes}",
@@ -60,7 +59,7 @@ def test_lifecycle(tmp_path: Path) -> None:
     assert (key.read_text(), stat.S_IMODE(key.stat().st_mode)) == ("correct horse", 0o600)
     assert not old.is_symlink()
 
-    removal = {"state": "absent", "records": records}
+    removal = {"state": "absent", "root": str(tmp_path)}
     for check in (True, False):
         assert sorted(run_module("internal_installation", removal, check=check)["paths"]) == [str(key), str(settings)]
     assert os.listdir(tmp_path / "etc") == ["foreign"]
@@ -68,7 +67,7 @@ def test_lifecycle(tmp_path: Path) -> None:
 
 
 def test_missing_list_is_not_a_removal(tmp_path: Path) -> None:
-    run_module("internal_installation", {"records": str(tmp_path)}, fails="are missing: list")
+    run_module("internal_installation", {"root": str(tmp_path)}, fails="are missing: list")
 
 
 @pytest.mark.parametrize(
