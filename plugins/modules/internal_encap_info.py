@@ -61,11 +61,6 @@ problems:
   returned: success
   type: list
   elements: str
-chassis:
-  description: Current tunnel endpoints of each registered chassis.
-  returned: success
-  type: dict
-  sample: {hv1: [{type: geneve, ip: 198.51.100.21}]}
 gateways:
   description: Names of the chassis that carry gateways or can take them over.
   returned: success

@@ -46,21 +46,6 @@ EXAMPLES = r"""
       map('join', '-') }}"
 """
 
-RETURN = r"""
-installed:
-  description: Packages that were installed.
-  returned: success
-  type: list
-  elements: str
-  sample: [ovn26.03-26.03.1-5.el9s, ovn26.03-host-26.03.1-5.el9s]
-removed:
-  description: Packages that were removed.
-  returned: success
-  type: list
-  elements: str
-  sample: [ovn25.03-25.03.2-9.el9s, ovn25.03-host-25.03.2-9.el9s]
-"""
-
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
 
 quick_start()
@@ -92,12 +77,7 @@ def swap(module: AnsibleModule) -> dict[str, Any]:
         changed = bool(change.old or change.new)
         if changed and not module.check_mode:
             dnf_library.commit(base)
-    return {
-        "changed": changed,
-        "installed": change.new,
-        "removed": change.old,
-        "diff": {"before": {"packages": change.old}, "after": {"packages": change.new}},
-    }
+    return {"changed": changed, "diff": {"before": {"packages": change.old}, "after": {"packages": change.new}}}
 
 
 def main() -> None:

@@ -64,15 +64,6 @@ EXAMPLES = r"""
     step: certificate
 """
 
-RETURN = r"""
-files:
-  description: Files that were replaced, or touched so that daemons reload them.
-  returned: success
-  type: list
-  elements: str
-  sample: [/etc/ovn/tls/cert.pem, /etc/ovn/tls/key.pem]
-"""
-
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
 
 quick_start()
@@ -225,7 +216,7 @@ def rotate(module: AnsibleModule) -> dict[str, Any]:
         after = install(module, files)
     else:
         after = activate(module, files)
-    result: dict[str, Any] = {"changed": bool(after), "files": list(after)}
+    result: dict[str, Any] = {"changed": bool(after)}
     if module._diff:
         result["diff"] = {"before": {path: before.get(path, "in use") for path in after}, "after": after}
     return result

@@ -28,7 +28,7 @@ _LARGE_DATAPATHS = DATAPATHS._replace(where=(("tunnel_key", ">", DATAPATH_KEYS),
 def encap_info(
     northbound: Client, southbound: Client, types: list[str], names: Optional[list[str]] = None
 ) -> dict[str, Any]:
-    """Return the tunnels of the chassis, the gateway chassis, and the problems that other tunnel types would cause.
+    """Return the gateway chassis, and the problems that other tunnel types would cause.
 
     :param types: the tunnel types that `names` are to have.
     :param names: the chassis to change; by default all. The other chassis must still be able to reach them.
@@ -48,11 +48,8 @@ def encap_info(
     if min(types, key=PREFERENCE.index) == "vxlan":
         problems += _against_vxlan(northbound, southbound)
 
-    tunnels = {}
-    for name, row in chassis.items():
-        tunnels[name] = [{"type": encap["type"], "ip": encap["ip"]} for encap in row["encaps"]]
     gateways = [name for name, row in chassis.items() if row["gateway_ports"]]
-    return {"chassis": tunnels, "gateways": gateways, "problems": problems}
+    return {"gateways": gateways, "problems": problems}
 
 
 def _problem_of_chassis(chassis: Row, types: list[str], is_changed: bool) -> Optional[str]:

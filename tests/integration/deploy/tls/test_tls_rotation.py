@@ -74,16 +74,16 @@ def test_ca_is_replaced(
     assert not accepted(both, endpoint)
 
     write_new_files(identity, other.identity("c1"), "private_key", "certificate", "ca_cert")
-    assert run_step(identity, "trust")["files"] == [str(identity.ca_cert)]
+    assert list(run_step(identity, "trust")["diff"]["after"]) == [str(identity.ca_cert)]
     assert accepted(old, endpoint)
     assert accepted(both, endpoint)
 
     done = run_step(identity, "certificate")
-    assert done["files"] == [str(identity.certificate), str(identity.private_key)]
+    assert list(done["diff"]["after"]) == [str(identity.certificate), str(identity.private_key)]
     assert serves(identity, endpoint)
     assert accepted(Identity(old.private_key, old.certificate, identity.ca_cert), endpoint)
 
-    assert run_step(identity, "distrust")["files"] == [str(identity.ca_cert)]
+    assert list(run_step(identity, "distrust")["diff"]["after"]) == [str(identity.ca_cert)]
     assert serves(identity, endpoint)
     assert accepted(new, endpoint)
     assert not accepted(Identity(old.private_key, old.certificate, identity.ca_cert), endpoint)
@@ -113,7 +113,10 @@ def test_new_certificate_for_the_same_key(identity: Identity, endpoint: str, ca:
     shutil.copy2(new.private_key, identity.private_key)
     write_new_files(identity, new, "certificate")
     os.utime(f"{identity.certificate}.new", (0, 0))
-    assert run_step(identity, "certificate")["files"] == [str(identity.certificate), str(identity.private_key)]
+    assert list(run_step(identity, "certificate")["diff"]["after"]) == [
+        str(identity.certificate),
+        str(identity.private_key),
+    ]
     assert serves(identity, endpoint)
 
 
@@ -124,7 +127,7 @@ def test_certificate_replaced_in_place(identity: Identity, endpoint: str, ca: Ce
     assert accepted(ca.identity("h1"), endpoint)  # the server has read the files, and rejected the new pair
     shutil.copy(new.certificate, identity.certificate)
     assert not serves(identity, endpoint)
-    assert run_step(identity, "certificate")["files"] == [str(identity.private_key)]
+    assert list(run_step(identity, "certificate")["diff"]["after"]) == [str(identity.private_key)]
     assert serves(identity, endpoint)
 
 
@@ -132,7 +135,7 @@ def test_certificate_replaced_in_place(identity: Identity, endpoint: str, ca: Ce
 def test_interruption_between_certificate_and_key(identity: Identity, endpoint: str, ca: CertificateAuthority) -> None:
     write_new_files(identity, ca.identity("c1"), "private_key", "certificate")
     os.replace(f"{identity.certificate}.new", identity.certificate)
-    assert run_step(identity, "certificate")["files"] == [str(identity.private_key)]
+    assert list(run_step(identity, "certificate")["diff"]["after"]) == [str(identity.private_key)]
     assert serves(identity, endpoint)
 
 

@@ -48,10 +48,6 @@ def read(site: Site, *types: str, **args: Any) -> dict[str, Any]:
 def test_chassis(site: Site) -> None:
     found = read(site, "vxlan")
     assert (found["changed"], found["problems"], found["gateways"]) == (False, [], ["gw1"])
-    assert found["chassis"] == {
-        "gw1": [{"type": "geneve", "ip": "192.0.2.200"}],
-        "hv1": [{"type": "geneve", "ip": "127.0.0.1"}],
-    }
     (left_behind, unknown) = sorted(read(site, "vxlan", chassis=["hv1", "hv2"])["problems"])
     assert "gw1 only has geneve and is not one of the chassis to change" in left_behind
     assert "hv2 is not registered" in unknown
