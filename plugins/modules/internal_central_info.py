@@ -10,13 +10,12 @@ module: internal_central_info
 short_description: "Internal: Compare a central host with its settings"
 version_added: 1.0.0
 description:
-  - Reads in one task everything about a central host that C(northbound.ovn.deploy) would change, and returns how it
-    differs from the settings. If no central host differs, the playbook skips their roles.
+  - Reports how a central host differs from its settings. If no central host differs, C(deploy) skips their roles.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
   listeners:
-    description: The databases, each with the option O(northbound.ovn.internal_ovsdb_member#module:listeners).
+    description: The wanted listeners of each database.
     type: dict
     required: true
   addresses:
@@ -25,7 +24,7 @@ options:
     elements: str
     default: []
   files:
-    description: Other files with their content. Empty content means a file that must not exist.
+    description: Files that no list contains, with their content.
     type: dict
     default: {}
   links:
@@ -54,15 +53,13 @@ options:
     type: path
     default: /var/backups/ovn
   partial:
-    description: The host has settings that these options cannot express. It is not compared, and RV(differences) is
-      V(null).
+    description: Skip the comparison, because these options cannot express all settings of the host.
     type: bool
     default: false
 extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._roles
-seealso:
-  - module: northbound.ovn.internal_deployment_info
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -75,17 +72,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 differences:
-  description: How the host differs from its settings, by what has to be done. Empty if nothing has to be done.
+  description: Reasons to run the roles, under C(certificate), C(firewall) and C(central). V(null) with O(partial).
   returned: success
   type: dict
-  contains:
-    certificate: {description: Reasons to issue another certificate., type: list, elements: str}
-    firewall: {description: Reasons to run the role ovn_firewall., type: list, elements: str, sample: [ufw is active]}
-    central:
-      description: Reasons to run the roles ovn_databases and ovn_northd.
-      type: list
-      elements: str
-      sample: [ovn-northd is not running]
 new:
   description: Whether the host has neither a database nor the unit of a daemon.
   returned: success
@@ -98,13 +87,12 @@ northd:
   description: Status of ovn-northd; empty if it does not respond.
   returned: success
   type: str
-  sample: standby
 has_fingerprints:
-  description: Whether the host has stored those of an earlier run.
+  description: Whether the host has stored the fingerprints of an earlier run.
   returned: success
   type: bool
 fingerprints:
-  description: What the host has to store when O(roles) have completed.
+  description: The fingerprints to store when O(roles) have completed.
   returned: success
   type: list
   elements: str

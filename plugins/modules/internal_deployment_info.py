@@ -10,9 +10,7 @@ module: internal_deployment_info
 short_description: "Internal: Compare a chassis with its settings"
 version_added: 1.0.0
 description:
-  - Reads in one task everything about a host that the role P(northbound.ovn.ovn_controller#role) would change, and
-    returns how it differs from the settings. A host without differences needs no other task, which makes
-    C(northbound.ovn.deploy) fast for many chassis.
+  - Reports how a chassis differs from its settings. C(deploy) skips the roles of a host without differences.
   - Fails if the settings contradict each other, do not fit the host, or would disconnect the running chassis.
 author:
   - The northbound.ovn authors (@northbound-ovn)
@@ -20,8 +18,7 @@ requirements:
   - the Python packages C(ovs) and C(netaddr) on the host, to compare the configuration of Open vSwitch
 options:
   settings:
-    description: Variables of the role, without the prefix C(ovn_controller_), and the facts C(default_ipv4) and
-      C(default_ipv6) of the host.
+    description: The role's variables without the C(ovn_controller_) prefix, and the default route facts.
     type: dict
     required: true
   host_certificate:
@@ -48,9 +45,7 @@ extends_documentation_fragment:
   - northbound.ovn._attributes.info
   - northbound.ovn._roles
   - northbound.ovn._warnings
-seealso:
-  - module: northbound.ovn.controller_info
-  - module: northbound.ovn.tls_info
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -68,47 +63,35 @@ EXAMPLES = r"""
 
 RETURN = r"""
 differences:
-  description: How the host differs from its settings, by what has to be done. Empty if nothing has to be done.
+  description: Reasons to run the roles, under C(certificate), C(firewall) and C(chassis).
   returned: success
   type: dict
-  contains:
-    certificate: {description: Reasons to issue another certificate., type: list, elements: str}
-    firewall:
-      description: The firewall that is active on the host.
-      type: list
-      elements: str
-      sample: [ufw is active]
-    chassis: {description: Reasons to run the role., type: list, elements: str, sample: [ovn-controller is not running]}
 features:
   description: The features whose tasks have to run, among V(dpdk), V(offload), V(uplinks) and V(remove_uplinks).
   returned: success
   type: list
   elements: str
-  sample: [uplinks]
 faulty_services:
   description: The services that have to restart, because the host lacks what they set up.
   returned: success
   type: list
   elements: str
-  sample: [ovn-ingress-filter]
 unwanted_parts:
   description: The parts of O(lists) that the host has, but that are not wanted.
   returned: success
   type: list
   elements: str
-  sample: [docker]
 has_fingerprints:
-  description: Whether the host has stored those of an earlier run.
+  description: Whether the host has stored the fingerprints of an earlier run.
   returned: success
   type: bool
 fingerprints:
-  description: What the host has to store when O(roles) have completed.
+  description: The fingerprints to store when O(roles) have completed.
   returned: success
   type: list
   elements: str
 complete:
-  description: Whether the host has the Python package C(netaddr). Without it, Open vSwitch is not compared, and the
-    controller checks the settings.
+  description: Whether the host has C(netaddr). Without it, the action plugin checks the settings instead.
   returned: success
   type: bool
 new:
@@ -124,8 +107,7 @@ options:
   returned: success
   type: dict
 plan:
-  description: The settings of the host, derived from its variables and its state, with reasons why it cannot be
-    deployed.
+  description: The settings that follow from the host's variables and state.
   returned: success
   type: dict
 diagnostics:

@@ -11,23 +11,9 @@ module: internal_encap_info
 short_description: "Internal: Check a tunnel type change"
 version_added: 1.0.0
 description:
-  - Reads the tunnels of the chassis, and reports the problems that other tunnel types would cause. The playbook
-    C(northbound.ovn.migrate_encap) starts with this check.
-  - Two chassis use the first of V(geneve), V(stt) and V(vxlan) that both have, and never two types at once. Chassis
-    without a common type cannot reach each other.
-  - VXLAN between chassis has limits that OVN does not report. It supports 4095 switches and routers, and 2047 ports on
-    each of them. Packets for greater numbers arrive at a wrong destination. VXLAN does not carry the port that a packet
-    came from, so ACLs for V(to-lport) with C(inport) no longer match.
+  - Reports the problems that other tunnel types would cause, for the C(migrate_encap) playbook.
 author:
   - The northbound.ovn authors (@northbound-ovn)
-extends_documentation_fragment:
-  - northbound.ovn._attributes
-  - northbound.ovn._attributes.info
-  - northbound.ovn._attributes.nb
-  - northbound.ovn._connection
-  - northbound.ovn._warnings
-  - northbound.ovn._connection.nb
-  - northbound.ovn._connection.sb_needed
 options:
   types:
     description: Tunnel types that the chassis are to get.
@@ -39,9 +25,15 @@ options:
     description: Names of the chassis to change. By default, all chassis change.
     type: list
     elements: str
-seealso:
-  - module: northbound.ovn.chassis
-  - module: northbound.ovn.chassis_info
+extends_documentation_fragment:
+  - northbound.ovn._attributes
+  - northbound.ovn._attributes.info
+  - northbound.ovn._attributes.nb
+  - northbound.ovn._connection
+  - northbound.ovn._warnings
+  - northbound.ovn._connection.nb
+  - northbound.ovn._connection.sb_needed
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -49,10 +41,6 @@ EXAMPLES = r"""
   northbound.ovn.internal_encap_info:
     types: [vxlan]
   register: encap
-
-- name: Show the problems of the change
-  ansible.builtin.debug:
-    var: encap.problems
 """
 
 RETURN = r"""
@@ -66,7 +54,6 @@ gateways:
   returned: success
   type: list
   elements: str
-  sample: [gw1, gw2]
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

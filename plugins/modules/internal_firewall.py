@@ -10,11 +10,7 @@ module: internal_firewall
 short_description: "Internal: Open ports in firewalld or ufw"
 version_added: 1.0.0
 description:
-  - Admits packets to ports from the given sources, if C(firewalld) or C(ufw) is active on the host. Otherwise it
-    changes nothing.
-  - Rules of the administrator stay as they are. The module's own rules are in the policy C(northbound-ovn) of
-    C(firewalld), or have the comment C(northbound.ovn) in C(ufw).
-  - The first change reloads C(firewalld), which discards rules that are not permanent.
+  - Allows traffic from the given sources if C(firewalld) or C(ufw) is active. The administrator's rules stay.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -25,10 +21,10 @@ options:
     required: true
     suboptions:
       port:
-        description: Number of the port on this host. Required, except with O(rules[].protocol=esp), which has no ports.
+        description: Port number. Required, except for V(esp).
         type: int
       protocol:
-        description: Protocol of the port. V(esp) admits encrypted IPsec packets.
+        description: Protocol of the port.
         type: str
         choices: [tcp, udp, esp]
         default: tcp
@@ -43,6 +39,7 @@ options:
     default: false
 extends_documentation_fragment:
   - northbound.ovn._attributes
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -50,13 +47,6 @@ EXAMPLES = r"""
   northbound.ovn.internal_firewall:
     rules:
       - {port: 6641, sources: [192.0.2.10]}
-
-- name: Show which ports are closed, without opening them
-  northbound.ovn.internal_firewall:
-    rules:
-      - {port: 6081, protocol: udp, sources: [192.0.2.0/24]}
-  check_mode: true
-  register: found
 """
 
 RETURN = r"""
@@ -64,14 +54,11 @@ firewall:
   description: The active firewall, V(firewalld) or V(ufw); C(null) if there is none.
   returned: success
   type: str
-  sample: firewalld
 closed:
-  description: Ports that were closed for some sources before the task, also by the administrator's rules. In check mode
-    they still are.
+  description: Ports that were closed to some sources before the task.
   returned: success
   type: list
   elements: str
-  sample: [6642/tcp from 192.0.2.11]
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

@@ -10,9 +10,7 @@ module: internal_ovsdb_member_info
 short_description: "Internal: Show the OVSDB members of a host"
 version_added: 1.0.0
 description:
-  - Reads the state of a host's database files and running servers, with C(ovsdb-tool) and C(ovs-appctl cluster/status).
-    Nothing is changed.
-  - A host without OVN's tools and without a database file is reported as a host without a member.
+  - Reads the database files and the running servers of a host. It works without OVN's tools if there is no file.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -23,16 +21,12 @@ options:
     choices: [OVN_Northbound, OVN_Southbound, OVN_IC_Northbound, OVN_IC_Southbound]
     default: [OVN_Northbound, OVN_Southbound]
   addresses:
-    description:
-      - Addresses on which servers are to listen. Those that no interface of the host has are returned in
-        RV(foreign_addresses).
+    description: Addresses that the host should have.
     type: list
     elements: str
     default: []
   servers:
-    description:
-      - With O(timeout), wait until each member has a quorum and knows this many servers.
-      - V(0) only waits until the server is running, as for a standalone database.
+    description: Wait until each member has a quorum and knows this many servers. V(0) waits only for the server.
     type: int
     default: 0
   timeout:
@@ -44,8 +38,7 @@ options:
     type: bool
     default: false
   files:
-    description: Also check the files with which each running server would restart. This takes seconds for a large
-      database.
+    description: Also check the files with which each running server would restart. This can take seconds.
     type: bool
     default: false
   data_directory:
@@ -58,8 +51,7 @@ options:
     default: /var/run/ovn
 extends_documentation_fragment:
   - northbound.ovn._attributes.info
-seealso:
-  - module: northbound.ovn.internal_ovsdb_member
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -74,69 +66,9 @@ EXAMPLES = r"""
 
 RETURN = r"""
 members:
-  description: State of each database.
+  description: State of each database's file and server.
   returned: success
   type: dict
-  contains:
-    storage:
-      description:
-        - Type of the database file. V(left) is the file of a member that has left its cluster and cannot return.
-        - V(broken) is a file that no server can open, for instance after the disk was full. RV(members.detail) has the
-          reason.
-      type: str
-      sample: clustered
-    detail: {description: Reason why the file cannot be read., type: str}
-    file: {description: Path of the database file., type: str}
-    socket: {description: Path of the server's socket for clients., type: str}
-    control: {description: "Path of the server's socket for C(ovs-appctl).", type: str}
-    database: {description: Name of the database., type: str}
-    cid: {description: Cluster ID; C(null) for a standalone database and while joining., type: str}
-    sid: {description: Server ID; C(null) for a standalone database., type: str}
-    address: {description: Raft address of this member., type: str}
-    listeners:
-      description: Where the running server accepts clients; C(null) if it does not respond.
-      type: list
-      elements: dict
-      sample: [{targets: ["pssl:6642:10.0.0.1"], role: ovn-controller}]
-    has_listeners_file:
-      description: Whether the file exists in which M(northbound.ovn.internal_ovsdb_member) stores the listeners.
-      type: bool
-    stranded:
-      description: Whether no interface of the host has the Raft address any more. The other members can then never
-        reach this one again.
-      type: bool
-    content: {description: Whether a standalone Northbound database contains rows that an operator created., type: bool}
-    running: {description: Whether the server responds., type: bool}
-    failed:
-      description: "Whether the server is running but has stopped working after a disk error. Restart it to continue."
-      type: bool
-    unit: {description: The systemd unit that runs the server., type: str, sample: ovn-ovsdb-server-nb.service}
-    file_state: {description: "V(ok), V(missing) or V(damaged); only with O(files), for a running server.", type: str}
-    tls_problem:
-      description: "Why the TLS files of its unit are unusable, or empty; only with O(files), for a running server."
-      type: str
-    status:
-      description: Output of C(cluster/status); C(null) unless the server is running as a cluster member.
-      type: dict
-      sample:
-        role: leader
-        status: cluster member
-        election_timer: 10000
-        quorate: true
-        servers: [{sid: a1b2, address: "ssl:10.0.0.1:6643", self: true}]
-    replication:
-      description:
-        - V(active) if the server of a standalone database accepts writes. A backup server is V(disconnected) until it
-          has the data of the active one, and then V(replicating), also while the active one is unreachable.
-        - C(null) for a member of a cluster, and if the server is not running.
-      type: str
-      sample: active
-    log:
-      description:
-        - Term and index of the last log entry; only with O(logs). Of two members of a cluster, the one with the higher
-          term, and then the higher index, has all entries that both have.
-      type: dict
-      sample: {term: 3, index: 812}
 foreign_addresses:
   description: Addresses of O(addresses) that no interface of the host has.
   returned: success
@@ -169,7 +101,18 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 
 
 def look(module: AnsibleModule) -> dict[str, Any]:
-    """The members of this host, and which of the addresses it does not have."""
+    """The members of this host, and which of the addresses it does not have.
+
+    These keys of a member need an explanation:
+
+    storage: none, standalone, clustered, left (it cannot return), or broken (no server can open it; see `detail`).
+    cid: None for a standalone database, and while the member is joining.
+    content: whether a standalone Northbound contains rows that an operator created.
+    failed: the server runs, but has stopped working after a disk error.
+    status: the output of cluster/status, if the server runs as a cluster member.
+    replication: for a running standalone server: active, disconnected (until it has the active server's data), or
+        replicating (even while the active server is unreachable).
+    """
     params = module.params
     members = {}
     for name in params["databases"]:
@@ -183,6 +126,7 @@ def look(module: AnsibleModule) -> dict[str, Any]:
             member["tls_problem"] = tls_problem(module.run_command, member["unit"]) if member["unit"] else ""
         member["listeners"] = active_listeners(db.control, db.socket) if member["running"] else None
         member["has_listeners_file"] = os.path.exists(db.listeners_file)
+        # The other members can never again reach a Raft address that the host has lost.
         member["stranded"] = bool(member["address"]) and is_foreign(split_remote(member["address"])[0])
     return {
         "changed": False,

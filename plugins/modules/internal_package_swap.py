@@ -10,12 +10,8 @@ module: internal_package_swap
 short_description: "Internal: Replace RPMs while their daemons run"
 version_added: 1.0.0
 description:
-  - Replaces packages in one transaction of C(dnf), without their scriptlets. Daemons keep running their old programs,
-    and units stay enabled.
-  - The playbook C(northbound.ovn.upgrade) uses it on Enterprise Linux, where the removal of a package such as
-    C(ovn25.03-host) would stop and disable its unit.
-  - Fails without a change if other packages would be installed, updated or removed. Signatures are checked as
-    C(dnf --assumeyes) does.
+  - Replaces packages in one C(dnf) transaction without their scriptlets, which would stop and disable the daemons.
+  - Fails without a change if other packages would be installed, updated or removed, or if a signature is invalid.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 requirements:
@@ -27,9 +23,7 @@ options:
     required: true
 extends_documentation_fragment:
   - northbound.ovn._attributes
-seealso:
-  - module: northbound.ovn.internal_release_info
-    description: Shows the successors of the installed packages, and their dependencies.
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -45,6 +39,8 @@ EXAMPLES = r"""
     successors: "{{ host.packages | map(attribute='successor') | zip(host.packages | map(attribute='offered')) |
       map('join', '-') }}"
 """
+
+RETURN = r"""#"""
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
 

@@ -10,11 +10,8 @@ module: internal_packages
 short_description: "Internal: Install missing packages"
 version_added: 1.0.0
 description:
-  - Finds the missing packages with one short command, and installs them with C(ansible.builtin.package). If the package
-    lists lack them, it updates the lists and tries again. C(needrestart) restarts no daemon meanwhile.
-  - Waits while another program, such as C(unattended-upgrades), holds a lock of the package manager.
+  - Installs missing packages with C(ansible.builtin.package), and keeps C(needrestart) from restarting daemons.
   - Fails if the host would get a second release of OVN or Open vSwitch.
-  - Installs nothing if the variable C(ovn_manage_packages) is false.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -28,25 +25,23 @@ options:
     type: bool
     default: false
   step:
-    description:
-      - V(install) installs the missing packages. The playbooks C(upgrade) and C(remove) use the other steps, which
-        ignore C(ovn_manage_packages).
-      - V(remove) removes the packages. It fails if another package needs one of them.
-      - V(upgrade) passes all O(names) to C(ansible.builtin.package), so each name can include a version.
-      - V(refresh) updates the package lists. This does not count as a change.
-      - V(add_preset) keeps the new units of a chassis disabled, until V(remove_preset) or a restart of the host.
+    description: What to do. Only V(install) is skipped if C(ovn_manage_packages) is false.
     type: str
     default: install
-    choices: [install, remove, upgrade, refresh, add_preset, remove_preset]
+    choices:
+      install: Install the missing packages. If the package lists lack them, update the lists and try again.
+      remove: Remove the packages, unless another package needs them.
+      upgrade: Install all O(names), which can include versions.
+      refresh: Update the package lists, without reporting a change.
+      add_preset: Keep the new units of a chassis disabled, until V(remove_preset) or a reboot.
+      remove_preset: Undo V(add_preset).
   lock_timeout:
     description: How long to wait for a lock of C(apt), C(dpkg) or C(rpm), in seconds.
     type: int
     default: 600
 extends_documentation_fragment:
   - northbound.ovn._attributes
-seealso:
-  - module: northbound.ovn.internal_release_info
-    description: Shows the installed and the offered releases.
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -60,19 +55,16 @@ manager:
   description: The package manager of the host.
   returned: unless C(ovn_manage_packages) prevents the step
   type: str
-  sample: apt
 missing:
-  description: Those of O(names) that were not installed before the task.
+  description: The packages in O(names) that were not installed before the task.
   returned: unless C(ovn_manage_packages) prevents the step
   type: list
   elements: str
-  sample: [ovn25.03-host]
 releases:
   description: Installed releases that the missing packages could conflict with.
   returned: unless C(ovn_manage_packages) prevents the step
   type: list
   elements: str
-  sample: [openvswitch3.5, ovn25.03]
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

@@ -10,12 +10,8 @@ module: internal_port_guard
 short_description: "Internal: Block hosts on TCP ports"
 version_added: 1.0.0
 description:
-  - Refuses connections to some ports of this host with C(nftables) rules, whether or not another firewall is active.
-    The rules are in the table C(inet northbound_ovn) and in the file C(/etc/northbound-ovn.nft). Other ports, and the
-    tables of other firewalls, stay as they are.
-  - The address of a host takes precedence over a network that contains it. The host with the ports always reaches them
-    itself.
-  - The role P(northbound.ovn.ovn_firewall#role) uses this module, and loads the file when the host starts.
+  - Blocks hosts at some ports, with rules in a separate C(nftables) table and in C(/etc/northbound-ovn.nft).
+  - A host's address takes precedence over a network that contains it. The host itself always reaches its ports.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -35,25 +31,20 @@ options:
         elements: str
         default: []
       others:
-        description:
-          - Whether hosts that neither O(ports[].admitted) nor O(refused) contains may reach the port, too.
-          - If this changes to V(false) while such a host is connected, the port stays open to others. RV(spared) then
-            names the host.
+        description: Whether unlisted hosts may reach the port. It stays open while such a host is connected.
         type: bool
         default: true
   refused:
-    description: Addresses and networks that may reach none of the ports, except those where O(ports[].admitted) lists
-      the same address.
+    description: Addresses and networks that may reach only the ports that admit the same address.
     type: list
     elements: str
     default: []
   prune:
-    description: Remove earlier rules of this module that the options do not contain. Without O(ports), this removes the
-      table and the file.
+    description: Remove earlier rules that the options do not contain. Without any rule, remove the table and the file.
     type: bool
     default: false
   keep_admitted:
-    description: Only add rules, so that every host that the earlier rules admit keeps its access. Overrides O(prune).
+    description: Only add rules, so that no admitted host loses its access. Overrides O(prune).
     type: bool
     default: false
   create:
@@ -62,8 +53,7 @@ options:
     default: true
 extends_documentation_fragment:
   - northbound.ovn._attributes
-seealso:
-  - module: northbound.ovn.internal_firewall
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -71,54 +61,38 @@ EXAMPLES = r"""
   northbound.ovn.internal_port_guard:
     ports: [{port: 6641}]
     refused: [192.0.2.21]
-
-- name: Admit only the members of the cluster to its port
-  northbound.ovn.internal_port_guard:
-    ports: [{port: 6643, admitted: [192.0.2.1, 192.0.2.2, 192.0.2.3], others: false}]
-
-- name: Remove the rules
-  northbound.ovn.internal_port_guard:
-    ports: []
-    prune: true
 """
 
 RETURN = r"""
 unsupported:
-  description: Why this host cannot have the rules, for instance because C(nft) is not installed. The module has then
-    changed nothing.
+  description: Why this host cannot have the rules. Nothing has changed then.
   returned: success
   type: str
-  sample: nft is not installed
 ports:
   description: Ports that the new rules guard.
   returned: changed
   type: list
   elements: int
-  sample: [6641, 6643]
 closed:
-  description: Those of RV(ports) that only admitted hosts can reach.
+  description: Ports that only admitted hosts can reach.
   returned: changed
   type: list
   elements: int
-  sample: [6643]
 added:
   description: Addresses and networks that are refused from now on.
   returned: success
   type: list
   elements: str
-  sample: [192.0.2.21]
 removed:
   description: Addresses and networks that are no longer refused.
   returned: success
   type: list
   elements: str
-  sample: [192.0.2.22]
 refused:
   description: Refused hosts that were connected when the rules changed. Their connections are closed.
   returned: success
   type: list
   elements: str
-  sample: [192.0.2.21 at 6641]
 had_rules:
   description: Whether the host had stored rules before the task.
   returned: success
@@ -128,13 +102,11 @@ kept:
   returned: success
   type: list
   elements: str
-  sample: [192.0.2.22]
 spared:
-  description: Connected hosts that no option contains, at ports that stay open to others for this reason.
+  description: Connected unlisted hosts, at ports that stay open because of them.
   returned: success
   type: list
   elements: str
-  sample: [192.0.2.99 at 6643]
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

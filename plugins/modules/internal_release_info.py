@@ -10,52 +10,43 @@ module: internal_release_info
 short_description: "Internal: Show OVN releases of a host"
 version_added: 1.0.0
 description:
-  - Reads the packages of OVN and Open vSwitch from C(apt) or C(dnf) 4, and the releases of the running daemons. Nothing
-    is installed. The package lists are not updated, except those of C(dnf) that have expired.
-  - The playbook C(northbound.ovn.upgrade) plans upgrades from this.
+  - Reads the installed and offered packages and the releases of the running daemons, for the C(upgrade) playbook.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
   release:
-    description:
-      - Wanted OVN release, complete or in part, for instance V(25.03) or V(25.03.1-2). The newest matching version is
-        offered.
-      - By default the version that the package manager would install.
+    description: Wanted OVN release, such as V(25.03) or V(25.03.1-2). By default, the package manager chooses.
     type: str
   rpm_releases:
-    description:
-      - With C(dnf), the releases in the names of the offered packages. By default, the packages keep their names.
+    description: With C(dnf), the releases in the names of the offered packages. By default, the names stay.
     type: dict
     default: {}
     suboptions:
-      ovn: {description: "For instance V(26.03) for C(ovn26.03-host), or empty for C(ovn-host).", type: str}
-      openvswitch: {description: "For instance V(3.5) for C(openvswitch3.5).", type: str}
+      ovn:
+        description: For instance V(26.03) for C(ovn26.03-host), or empty for C(ovn-host).
+        type: str
+      openvswitch:
+        description: For instance V(3.5) for C(openvswitch3.5).
+        type: str
   run_directories:
     description: Directories of the daemons' pidfiles and sockets.
     type: list
     elements: path
     default: [/var/run/ovn, /var/run/openvswitch]
   data_directory:
-    description: Directory of the databases. Their size counts for RV(needed), because they are backed up and converted
-      during an upgrade.
+    description: Directory of the databases, whose copies count toward RV(needed).
     type: path
     default: /var/lib/ovn
 extends_documentation_fragment:
   - northbound.ovn._attributes
   - northbound.ovn._attributes.info
-seealso:
-  - module: northbound.ovn.ovsdb_cluster_info
-    description: Shows the schema version of a database, and whether it needs a conversion.
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
 - name: Read the releases of this host
   northbound.ovn.internal_release_info:
   register: host
-
-- name: Show the daemons that must be restarted to run the installed release
-  ansible.builtin.debug:
-    msg: "{{ host.daemons | dict2items | selectattr('value.replaced') | map(attribute='key') }}"
 """
 
 RETURN = r"""
@@ -63,61 +54,33 @@ manager:
   description: The package manager, V(apt) or V(dnf).
   returned: success
   type: str
-  sample: apt
 packages:
-  description: Installed packages of the source packages C(ovn) and C(openvswitch).
+  description: Installed packages, as C(offer) in C(_deploy/packages/manager.py) describes them.
   returned: success
   type: list
   elements: dict
-  contains:
-    name: {description: Name of the package., type: str, sample: ovn-host}
-    source: {description: "V(ovn) or V(openvswitch).", type: str, sample: ovn}
-    installed: {description: Installed version., type: str, sample: 23.03.1-1~deb12u2}
-    complete: {description: Whether the installation of the package is complete., type: bool, sample: true}
-    held:
-      description: Whether C(apt-mark hold) or an exclusion of C(dnf) prevents changes to the package.
-      type: bool
-      sample: false
-    successor: {description: Name of the package that would be installed., type: str, sample: ovn-host}
-    offered:
-      description: "Version that would be installed; C(null) if no version of O(release) is available."
-      type: str
-      sample: 25.03.0-1
-    versions:
-      description: "All known versions, newest first."
-      type: list
-      elements: str
-      sample: [25.03.0-1, 23.03.1-1~deb12u2]
 daemons:
-  description: Running daemons, by the names of their pidfiles. C(replaced) means that the program was replaced after
-    the daemon started; it runs the old one until it is restarted.
+  description: Running daemons by pidfile name, each with its C(release) and whether its program was C(replaced).
   returned: success
   type: dict
-  sample:
-    ovn-controller: {release: 23.03.1, replaced: false}
-    ovs-vswitchd: {release: 3.1.0, replaced: true}
 removed:
   description: Other packages that would be removed to install the offered versions.
   returned: success
   type: list
   elements: str
-  sample: [libssl3]
 dependencies:
   description: Other packages that must be installed or updated for the offered versions.
   returned: with C(dnf)
   type: list
   elements: str
-  sample: [unbound-libs-1.16.2-8.el9]
 needed:
   description: Bytes needed for the offered versions and for copies of the databases.
   returned: success
   type: int
-  sample: 64700000
 free:
   description: Free bytes on the file system with the least free space, among those that need it.
   returned: success
   type: int
-  sample: 85899345920
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start

@@ -10,8 +10,7 @@ module: internal_tls_ca_copy
 short_description: "Internal: Copy the CA between hosts"
 version_added: 1.0.0
 description:
-  - Describes the CA of a host. With O(recipient), it also returns the CA's files in encrypted form. With O(content), it
-    stores them. The control node cannot read the CA key in between.
+  - Describes, exports or imports the CA of a host. Exports are encrypted, so the control node cannot read the key.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 requirements:
@@ -51,6 +50,7 @@ options:
     default: /etc/ovn/tls/ca.pem
 extends_documentation_fragment:
   - northbound.ovn._attributes
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -60,8 +60,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ca:
-  description: The fingerprints of the C(current) and the C(next) CA, if the host has their keys, and a C(digest) of the
-    files.
+  description: The fingerprints of the C(current) and C(next) CA, if the host has their keys, and a C(digest).
   returned: success
   type: dict
 trusted:

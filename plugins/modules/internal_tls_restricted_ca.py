@@ -10,12 +10,8 @@ module: internal_tls_restricted_ca
 short_description: "Internal: Write a CA certificate that excludes chassis"
 version_added: 1.0.0
 description:
-  - Writes a second certificate of a CA, for the same key. A server that trusts this one instead of the first accepts
-    every certificate of the CA, except those that M(northbound.ovn.tls_certificate) has signed with
-    O(northbound.ovn.tls_certificate#module:northbound=false).
-  - While the CA is being replaced, the file contains such a certificate for both CAs. If there is no CA, nothing is
-    written.
-  - Run the module on the host that has the CA.
+  - Writes a second certificate for the CA's key, which rejects certificates issued without Northbound access.
+  - While the CA is being replaced, the file covers both CAs. Without a CA, nothing is written.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 requirements:
@@ -30,14 +26,12 @@ options:
     type: path
     default: /etc/ovn/pki/ca.pem
   ca_key:
-    description: Path of the private key of the CA. While the CA is being replaced, its key can also be in the file with
-      the suffix C(.new) or C(.old).
+    description: Path of the CA's private key. During a rotation, it can also have the suffix C(.new) or C(.old).
     type: path
     default: /etc/ovn/pki/ca-key.pem
 extends_documentation_fragment:
   - northbound.ovn._attributes
-seealso:
-  - module: northbound.ovn.tls_certificate
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""

@@ -10,29 +10,20 @@ module: internal_tls_rotation
 short_description: "Internal: Activate new TLS certificates"
 version_added: 1.0.0
 description:
-  - Replaces the certificate files of OVN's daemons with the new files beside them, which have the suffix C(.new). The
-    previous files are kept with the suffix C(.old).
-  - Running daemons load the new files without a restart and keep their connections. They reload the certificate only
-    when the file of the private key changes, so the module replaces the certificate first and the key last.
-  - Replacing a CA takes three steps. Finish each step on all hosts before you start the next one. The playbook
-    C(northbound.ovn.rotate_certificates) does this.
-  - Without new files, nothing is changed. An interrupted step can therefore be run again.
+  - Replaces TLS files with the C(.new) files beside them, and keeps the previous ones as C(.old).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 requirements:
   - the command C(openssl) on the host
 options:
   step:
-    description:
-      - V(trust) adds the CA certificates in the C(.new) file of O(ca_cert) to the trusted ones.
-      - V(certificate) activates the new key and certificate. It also makes daemons load a certificate that was replaced
-        without touching the key.
-      - V(distrust) activates the new O(ca_cert). CAs that are not in it are no longer trusted.
-      - V(install) writes O(ca_cert_content), and activates the new key with O(certificate_content). Afterward, only the
-        user who runs the module can write the files. The previous key is not kept. This step always reports a change.
-      - All steps but V(trust) fail if key, certificate and CA certificates would not match afterwards.
+    description: The step. Except for V(trust), it fails if the key and the certificates would not match afterward.
     type: str
-    choices: [trust, certificate, distrust, install]
+    choices:
+      trust: Add the new CA certificates to the trusted ones.
+      certificate: Activate the new key and certificate, or make the daemons load a replaced certificate.
+      distrust: Trust only the new CA certificates.
+      install: Write the given certificates, activate the new key and delete the old one. Always reports a change.
     required: true
   private_key:
     description: Path of the private key.
@@ -54,8 +45,7 @@ options:
     type: str
 extends_documentation_fragment:
   - northbound.ovn._attributes
-seealso:
-  - module: northbound.ovn.tls_info
+  - northbound.ovn._internal
 """
 
 EXAMPLES = r"""
@@ -63,6 +53,8 @@ EXAMPLES = r"""
   northbound.ovn.internal_tls_rotation:
     step: certificate
 """
+
+RETURN = r"""#"""
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
 
@@ -149,7 +141,10 @@ def unseen(files: Files) -> bool:
 
 
 def activate(module: AnsibleModule, files: Files) -> dict[str, Any]:
-    """Make the daemons use the new key and certificate; return the new content of the files."""
+    """Make the daemons use the new key and certificate; return the new content of the files.
+
+    Daemons reload the certificate only when the key file changes, so the key comes last.
+    """
     after = replace(module, files, [files.certificate, files.private_key])
     if after or unseen(files):
         after[files.private_key] = "new" if files.private_key in after else "touched"

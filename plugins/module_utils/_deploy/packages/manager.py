@@ -71,7 +71,11 @@ class PackageManager(ABC):
 
     @abstractmethod
     def offer(self, run: Run, wanted: Optional[str], releases: Mapping[str, Optional[str]]) -> dict[str, Any]:
-        """Return `packages`, `removed` and `needed` of an upgrade, as the module internal_release_info documents them.
+        """Return `packages`, `removed` and `needed` of an upgrade.
+
+        Each package has its `name`, its `source`, the `installed` version, and all `versions`, newest first. `complete`
+        and `held` describe its state. `successor` and `offered` are the name and version that would be installed;
+        `offered` is None if no version of the wanted release is available.
 
         :param wanted: the release of OVN; by default the newest.
         :param releases: for each source, the release in the names of the new packages.

@@ -30,6 +30,8 @@ def encap_info(
 ) -> dict[str, Any]:
     """Return the gateway chassis, and the problems that other tunnel types would cause.
 
+    Two chassis use only the first type in `PREFERENCE` that both have. Without a common type, they have no tunnel.
+
     :param types: the tunnel types that `names` are to have.
     :param names: the chassis to change; by default all. The other chassis must still be able to reach them.
     """
