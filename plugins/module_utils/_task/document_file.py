@@ -8,7 +8,6 @@ Private to the northbound.ovn collection.
 
 from __future__ import annotations
 
-import json
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
@@ -35,17 +34,12 @@ def read(module: AnsibleModule, path: str, option: str = "src") -> Any:
         raise InvalidValue(f"cannot read {path}: {e}", option=option) from e
     if not text.strip():
         raise InvalidValue(f"{path} is empty", option=option)
-    if text.lstrip().startswith("{"):
-        try:
-            return json_load(text)
-        except RepeatedKey as e:
-            raise InvalidValue(f"{path}: {e}", option=option) from e
-        except json.JSONDecodeError as e:  # YAML in flow style, or an error that the YAML parser describes better
-            if e.msg == "Extra data" and text.startswith("{", e.pos):
-                problem = f"{path} has a second document in line {e.lineno}"
-                raise InvalidValue(problem, option=option, remedy="merge the documents into one") from e
-        except (ValueError, RecursionError):
-            pass
+    try:
+        return json_load(text)
+    except RepeatedKey as e:
+        raise InvalidValue(f"{path}: {e}", option=option) from e
+    except (ValueError, RecursionError):
+        pass  # YAML, or an error that the YAML parser reports
     from ansible.module_utils.common.yaml import HAS_YAML
 
     if not HAS_YAML:

@@ -14,7 +14,6 @@ from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
-from ansible.module_utils import basic
 from ansible.module_utils.basic import AnsibleModule, env_fallback, missing_required_lib
 
 from .._base.errors import InvalidValue
@@ -22,7 +21,7 @@ from .._base.ovsdb.client import Client
 from .._base.ovsdb.connection import Tls
 from .._base.repeated_keys import RepeatedKey, json_load
 from .key_options import KeyPathModule
-from .outcome import TOO_DEEP, missing_library
+from .outcome import missing_library
 from .time_limit import limit_work
 from .warning_module import WarningModule
 
@@ -237,9 +236,6 @@ def start(
     except (TypeError, OverflowError) as e:
         _fail_for_wrong_type(argument_spec, e)
         raise
-    except RecursionError:
-        basic._ANSIBLE_ARGS = b'{"ANSIBLE_MODULE_ARGS": {}}'  # ansible-core would fail again with the same options
-        AnsibleModule(argument_spec={}).fail_json(msg=TOO_DEEP)
     module.refuse_repeated_keys()
     module.read_accepted_warnings()
     if argument_spec.get("timeout") is TLS_SPEC["timeout"]:

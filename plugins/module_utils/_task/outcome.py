@@ -16,8 +16,6 @@ from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 from .._base.errors import INSTALL_LIBRARIES, TaskError, Timeout
 from .time_limit import WorkTooLong, limit_work
 
-TOO_DEEP = "an option has too many dictionaries or lists inside each other; check its value"
-
 
 def guarded(module: AnsibleModule, work: Callable[[], dict[str, Any]]) -> None:
     """Run `work`, which returns the module's result, and end the module."""
@@ -29,7 +27,7 @@ def guarded(module: AnsibleModule, work: Callable[[], dict[str, Any]]) -> None:
     except WorkTooLong as e:
         module.fail_json(msg=str(e), failure=Timeout(str(e)).failure())
     except RecursionError:
-        module.fail_json(msg=TOO_DEEP)
+        module.fail_json(msg="an option has too many dictionaries or lists inside each other; check its value")
     except TaskError as e:
         if e.warnings:  # only in a `WarningModule`, which small modules do not import
             module.diagnostics += e.warnings

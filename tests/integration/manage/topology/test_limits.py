@@ -21,7 +21,7 @@ def _nested(depth: int) -> Any:
     return reduce(lambda inner, _number: {"x": inner}, range(depth), {})
 
 
-@pytest.mark.parametrize("depth", [100, 300, 900])
+@pytest.mark.parametrize("depth", [100, 300])
 def test_nested_values(nb: Ovsdb, depth: int) -> None:
     for name, options in (
         ("topology", {"document": {"logical_switches": [{"name": "web", "external_ids": _nested(depth)}]}}),

@@ -79,12 +79,9 @@ def test_file_with_a_repeated_key(directory: Path, text: str) -> None:
 def test_joined_json_files(directory: Path) -> None:
     path = directory / "document"
     path.write_text('{"logical_switches": []}\n' * 2)
-    assert (
-        "second document in line 2"
-        in run_module("topology", {"remotes": [f"unix:{directory}/none"], "src": str(path)}, fails="invalid_value")[
-            "msg"
-        ]
-    )
+    result = run_module("topology", {"remotes": [f"unix:{directory}/none"], "src": str(path)}, fails="invalid_value")
+    assert result["msg"].startswith(f"src: {path} is not YAML: ")
+    assert result["msg"].endswith("line 2, column 1")
 
 
 @pytest.mark.parametrize(
