@@ -116,7 +116,7 @@ with contextlib.suppress(ImportError):
 from ansible.module_utils.basic import missing_required_lib
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls import ca
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import CHASSIS
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.names import CHASSIS
 from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 

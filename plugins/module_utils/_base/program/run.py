@@ -7,14 +7,12 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from ..errors import TaskError
-
 # `AnsibleModule.run_command`: runs a command, and returns its exit code, output and error output.
 Run = Callable[..., tuple[int, str, str]]
 PATIENCE = "--timeout=5"  # an option of the programs of Open vSwitch and OVN
 
 
-def run_checked(run: Run, command: list[str], error: type[TaskError]) -> str:
+def run_checked(run: Run, command: list[str], error: type[Exception]) -> str:
     """Run a command and return its output.
 
     :param error: what to raise if the command fails.

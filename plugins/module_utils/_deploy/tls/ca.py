@@ -18,7 +18,7 @@ with contextlib.suppress(ImportError):
 
 from ..._base.errors import InvalidValue
 from ..._base.untrusted_files import read_file
-from .files import CHASSIS
+from .names import CHASSIS
 
 
 def read(ca_cert: str, ca_key: str) -> tuple[Any, Any]:

@@ -24,9 +24,9 @@ from typing import Any, Optional
 
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text
+from .names import CHASSIS
 
 DAY = 86400  # seconds
-CHASSIS = "ovn-chassis.invalid"  # the subject alternative name of certificates that must not open the Northbound
 PEM = re.compile("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", re.DOTALL)
 
 

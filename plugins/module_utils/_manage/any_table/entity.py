@@ -11,7 +11,7 @@ from typing import Any, Optional
 from ..._base.errors import InvalidValue
 from ..._base.ovsdb.schema import Schema, SchemaColumn
 from ..._ovn.tables.columns import EXTERNAL_IDS
-from ..._ovn.tables.daemon_columns import SHARED
+from ..._ovn.tables.daemon_keys import SHARED
 from ..._ovn.tables.declare import Child, Children, Column, Entity, InvalidRow, Parent, Prepare
 from ..rows.desired import Desired
 from .owned import is_owned, refuse_owned, refuse_system, shared_column

@@ -10,7 +10,8 @@ from typing import Any, Optional
 
 from ..._base.errors import InvalidValue
 from ..._base.ovsdb.schema import Schema
-from ..._ovn.tables.daemon_columns import OWNERS, SHARED, columns_of_daemons
+from ..._ovn.tables.daemon_columns import OWNERS, columns_of_daemons
+from ..._ovn.tables.daemon_keys import SHARED
 from ..._ovn.tables.declare import Column
 
 HINT = "remove it from the task, or set overrule_daemons: true"

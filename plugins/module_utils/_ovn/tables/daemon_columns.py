@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Databases, columns, map keys and rows that daemons write, for modules that work with any table.
+"""Databases and columns that daemons write, for backups and for modules that work with any table.
 
 Daemons also write all columns that a schema marks as ephemeral. These are not listed.
 """
@@ -9,15 +9,6 @@ Daemons also write all columns that a schema marks as ephemeral. These are not l
 from __future__ import annotations
 
 from collections.abc import Mapping
-
-from .address_set import ADDRESS_SET
-from .declare import Entity
-from .logical_router import LOGICAL_ROUTER
-from .logical_router_port import LOGICAL_ROUTER_PORT
-from .logical_router_static_route import LOGICAL_ROUTER_STATIC_ROUTE
-from .logical_switch import LOGICAL_SWITCH
-from .logical_switch_port import LOGICAL_SWITCH_PORT
-from .nb_global import NB_GLOBAL
 
 # Databases that only daemons write, with the names of these daemons.
 OWNERS = {
@@ -50,18 +41,6 @@ _COLUMNS: Mapping[str, Mapping[str, frozenset[str]]] = {
         "Datapath": frozenset({"datapath_version", "capabilities"}),
     },
 }
-
-# The declarations of tables that also contain keys or rows of other programs.
-_SHARED = (
-    NB_GLOBAL,
-    LOGICAL_SWITCH,
-    LOGICAL_SWITCH_PORT,
-    LOGICAL_ROUTER,
-    LOGICAL_ROUTER_PORT,
-    LOGICAL_ROUTER_STATIC_ROUTE,
-    ADDRESS_SET,
-)
-SHARED: Mapping[tuple[str, str], Entity] = {(entity.database, entity.table): entity for entity in _SHARED}
 
 
 def columns_of_daemons(database: str, table: str) -> frozenset[str]:

@@ -11,7 +11,7 @@ from typing import NamedTuple, Optional
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.liveness import STOPPED
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import UplinkVlans
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import CHASSIS
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.names import CHASSIS
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopReply
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Fault
 

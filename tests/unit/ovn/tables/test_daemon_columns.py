@@ -12,9 +12,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.daemon_columns import (
     _COLUMNS,
     OWNERS,
-    SHARED,
     columns_of_daemons,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.daemon_keys import SHARED
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.unit.ovn.tables.test_declare import DAEMONS, ENTITIES
 
@@ -27,9 +27,7 @@ def test_all_declarations_with_daemon_columns_are_listed() -> None:
         for e in ENTITIES
         if e.foreign or any(c.daemon_keys or c.kept_keys - EXTERNAL_IDS.kept_keys for c in e.columns)
     }
-    assert shared == set(SHARED), (
-        "daemon_columns.py must list each declaration in which other programs have keys or rows"
-    )
+    assert shared == set(SHARED), "daemon_keys.py must list each declaration in which other programs have keys or rows"
 
 
 @pytest.mark.parametrize("database", SCHEMAS)
