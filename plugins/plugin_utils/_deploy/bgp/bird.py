@@ -11,7 +11,7 @@ import zlib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Optional, Union
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_boolean, is_true
+from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_boolean, is_true
 
 Address = Union[ipaddress.IPv4Address, ipaddress.IPv6Address]
 Interface = Union[ipaddress.IPv4Interface, ipaddress.IPv6Interface]

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import playbook
-from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
+from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 
 from .report import About, HealthReport
 from .site import CheckedSite

@@ -20,7 +20,6 @@ from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery
-from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.bgp.bird import bgp_hosts
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.hop_queries import (
     address_queries,
@@ -31,6 +30,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.ta
     Result,
     observations_in,
 )
+from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 
 Observations = dict[str, dict[str, Any]]  # the arguments of each, by its name
 _DATABASES = {

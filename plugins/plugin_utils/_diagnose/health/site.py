@@ -11,7 +11,7 @@ from operator import itemgetter
 from typing import Any, NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Stops
-from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
+from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 
 from .host_results import CertificateState, ChassisState, DaemonInfo, KubernetesService, SpeakerState, parse_hop_replies
 from .query_results import (

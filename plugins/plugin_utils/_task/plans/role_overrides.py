@@ -9,8 +9,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import default_address, stated_address
+from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
 
 _ALL_ADDRESSES = ("0.0.0.0", "::")

@@ -11,8 +11,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.plugin_utils._base.booleans import is_true
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import SERVER_GROUPS, default_address
+from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
 
 # These roles use the host's own value, or none.
