@@ -5,15 +5,14 @@
 
 from __future__ import annotations
 
-_TRUE = ("true", "yes", "on", "1", "y", "t")
-_FALSE = ("false", "no", "off", "0", "n", "f")
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.forms import BOOLEANS
 
 
 def is_true(value: object) -> bool:
     """Return whether Ansible takes a value as true."""
-    return str(value).strip().lower() in _TRUE
+    return BOOLEANS.get(str(value).strip().lower(), False)
 
 
 def is_boolean(value: object) -> bool:
     """Return whether Ansible takes a value as true or as false."""
-    return str(value).strip().lower() in _TRUE + _FALSE
+    return str(value).strip().lower() in BOOLEANS
