@@ -115,6 +115,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.ser
     compare_schema,
     served_schema,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import parse_version
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
@@ -128,11 +129,6 @@ def lost_columns(current: dict[str, Any], wanted: dict[str, Any]) -> list[str]:
         else:
             lost += [f"{table}.{column}" for column in definition["columns"] if column not in there["columns"]]
     return sorted(lost)
-
-
-def is_older(version: str, other: str) -> bool:
-    """Whether a version is older than another one."""
-    return [int(part) for part in version.split(".")] < [int(part) for part in other.split(".")]
 
 
 def convert_a_copy(module: AnsibleModule, db: Database, file: str) -> None:
@@ -196,7 +192,7 @@ def compare(module: AnsibleModule, db: Database, file: str) -> dict[str, Any]:
         "before": {"schema": version},
         "after": {"schema": wanted if found["needs_conversion"] else version},
     }
-    if found["needs_conversion"] and is_older(wanted, version) and not params["downgrade"]:
+    if found["needs_conversion"] and parse_version(wanted) < parse_version(version) and not params["downgrade"]:
         raise ClusterError(
             f"{db.name}: the schema {wanted} in {file} is older than the schema {version} of the database."
             f" The conversion would lose {', '.join(lost) or 'no data'}. To convert anyway, set 'downgrade'."

@@ -28,6 +28,7 @@ from .._ovn.slice.northbound import NorthboundSlice
 from .._ovn.slice.outline import NoSlice
 from .._ovn.southbound.read import native_rows
 from .._ovn.southbound.unchecked_backends import never_started_backends, use_unchecked_backends
+from .._ovn.tables.releases import parse_version
 from .._verify.reachability.in_sandbox import Tester
 from .._verify.reachability.outcomes import Observe
 from .._verify.sandbox.chassis import CHASSIS_PROGRAMS
@@ -209,7 +210,7 @@ def _check_release(module: AnsibleModule, northd: str, northbound: Client) -> No
     installed = run_tool(module.run_command, [northd, "--version"]).split()[1]
     (rows,) = native_rows(northbound, _RELEASE)
     deployed = rows[0]["options"].get("northd_internal_version", installed)
-    if installed.split(".")[:2] != deployed.split(".")[:2]:
+    if parse_version(installed)[:2] != parse_version(deployed)[:2]:
         raise OtherRelease(
             f"the site has OVN {deployed.partition('-')[0]}, and the host that runs this task OVN {installed}",
             remedy="run the task on a host with the release of the site",

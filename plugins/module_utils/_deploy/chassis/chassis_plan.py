@@ -14,6 +14,7 @@ from typing import Any
 from ..._base.errors import InvalidValue
 from ..._base.text import printable
 from ..._ovn import inside_host, mtu
+from ..._ovn.tables.releases import parse_version
 from . import dpdk, offload, uplinks
 from .physical_interfaces import Facts, InvalidMapping, fact, interface_names, needed, refuse_unusable
 
@@ -259,7 +260,7 @@ def _mappings(settings: Settings) -> dict[str, str]:
 def _stt(settings: Settings) -> str:
     """Why STT tunnels would lose every packet; empty if they work."""
     release = str(settings.get("release") or "")
-    if release and tuple(int(part) for part in release.split(".")) > (25, 3):
+    if parse_version(release) > (25, 3):
         return f"OVN {release} has no STT tunnels; 25.03 is the last release that has them"
     if settings.get("datapath") == "netdev":
         return "the userspace datapath (ovn_controller_datapath: netdev) drops every STT packet"
@@ -286,7 +287,7 @@ def _too_old(settings: Settings) -> Iterator[str]:
     """Problems of features that the distribution or its programs lack. An unknown version is accepted."""
 
     def older(name: str, *least: int) -> bool:
-        return bool(settings.get(name)) and tuple(int(part) for part in settings[name].split(".")) < least
+        return bool(settings.get(name)) and parse_version(settings[name]) < least
 
     if settings.get("evpn") and "evpn" not in settings.get("features", ["evpn"]):
         yield "ovn_bgp_evpn: not supported on the distribution of this host. Remove the variable."

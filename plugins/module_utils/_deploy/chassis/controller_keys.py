@@ -9,6 +9,7 @@ import re
 from dataclasses import dataclass
 from typing import Any, Union
 
+from ..._ovn.tables.releases import parse_version
 from . import controller_values as v
 
 _RECORD = "northbound.ovn"
@@ -18,12 +19,8 @@ Kind = Union[v.Text, v.Flag, v.IntegerValue, v.Csv, v.Pairs]
 
 def release(text: str) -> tuple[int, int]:
     """Return the major and minor number of a release, for comparisons."""
-    major, minor = (*_numbers(text), 0)[:2]
+    major, minor = (*parse_version(text), 0)[:2]
     return major, minor
-
-
-def _numbers(text: str) -> tuple[int, ...]:
-    return tuple(int(part) for part in text.split("."))
 
 
 @dataclass(frozen=True)
@@ -80,8 +77,8 @@ class ControllerKey:
 
     def read_by(self, version: str) -> bool:
         """Return whether ovn-controller of a version, such as `23.03.1`, reads the key."""
-        now = _numbers(version)
-        starts = [_numbers(first) for first in self.since.split()]
+        now = parse_version(version)
+        starts = [parse_version(first) for first in self.since.split()]
         start = next((first for first in starts if first[:2] == now[:2]), starts[-1] if starts else ())
         return start <= now and not (self.until and release(version) > release(self.until))
 

@@ -15,6 +15,7 @@ from typing import Any
 from ..._base.errors import TaskError
 from ..._base.program.run import Run, run_checked
 from ..._base.untrusted_files import read_text
+from ..._ovn.tables.releases import version_in
 from ..chassis import uplinks
 from ..faults import uplink_findings
 from ..ovs import host_ports
@@ -128,8 +129,8 @@ def _version(run: Run, command: list[str]) -> str:
     """Return the first two numbers of the version that a program prints; empty if it is not installed."""
     if not shutil.which(command[0]):
         return ""
-    version = re.search(r"\d+\.\d+", run(command)[1])
-    return version[0] if version else ""
+    version = version_in(run(command)[1])
+    return ".".join(version.split(".")[:2])
 
 
 def _in_use(run: Run) -> dict[str, Any]:

@@ -18,6 +18,7 @@ from typing import Any, NamedTuple, Optional
 from ..._base.errors import TaskError
 from ..._base.program.run import Run
 from ..._base.untrusted_files import Process, open_file, read_file, read_process, read_text
+from ..._ovn.tables.releases import version_in
 from ..cluster.listeners import active_listeners
 from ..ovs.json_rpc import ask, select
 
@@ -85,7 +86,7 @@ def _describe(run: Run, process: Process, program: str) -> Row:
     """Return what is needed to replace a daemon."""
     directory = f"/proc/{process.pid}"
     control = _control(process, program)
-    version = re.search(r"\d+\.\d+\.\d+", str(ask(f"{directory}/root{control}", "version")))
+    version = version_in(str(ask(f"{directory}/root{control}", "version")))
     remotes, databases = _configuration(process)
     files = []
     if program == "ovsdb-server":
@@ -98,7 +99,7 @@ def _describe(run: Run, process: Process, program: str) -> Row:
     return {
         "program": program,
         "pid": process.pid,
-        "release": version[0] if version else None,
+        "release": version or None,
         "remotes": remotes,
         "unit": process.unit or _unit(run, directory),
         "control": host_path(directory, control),

@@ -14,6 +14,7 @@ from typing import Any, Optional
 
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_process, read_text
+from ..._ovn.tables.releases import version_in
 from ..difference import Difference, DifferenceKind
 from . import liveness
 
@@ -47,8 +48,7 @@ def daemon(run: Run, directory: str, name: str) -> dict[str, Any]:
     reply = _ask_for_version(run, directory, name, pid)
     if reply.fault:
         return {"release": None, "replaced": replaced, "fault": reply.fault}
-    release = re.search(r"\d+\.\d+(\.\d+)*", reply.text)
-    return {"release": release[0] if release else None, "replaced": replaced}
+    return {"release": version_in(reply.text) or None, "replaced": replaced}
 
 
 def _ask_for_version(run: Run, directory: str, name: str, pid: int) -> liveness.DaemonReply:

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import os
-import re
 import shutil
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
@@ -15,6 +14,7 @@ from typing import Any
 from ..._base.ovsdb.client import Client
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text
+from ..._ovn.tables.releases import version_in
 
 DB = "unix:/var/run/openvswitch/db.sock"
 PID_FILE = "/var/run/ovn/ovn-controller.pid"
@@ -45,8 +45,7 @@ def running_version(run: Run) -> str:
     if not program:
         return ""
     _rc, out, _err = run([program, "--version"])
-    match = re.search(r"\d+\.\d+\.\d+", out)
-    return match[0] if match else ""
+    return version_in(out)
 
 
 def controller_runs(params: Mapping[str, Any]) -> bool:

@@ -44,7 +44,7 @@ SEVERAL_SINCE = {"Forwarding_Group": "24.09"}
 
 def older(database: str, release: str, has: str) -> bool:
     """Whether a server with the schema version `has` is older than a release."""
-    return _numbers(has) < _numbers(VERSIONS[database][release])
+    return parse_version(has) < parse_version(VERSIONS[database][release])
 
 
 def needs(database: str, release: str, has: str) -> str:
@@ -60,7 +60,9 @@ def needs(database: str, release: str, has: str) -> str:
 
 def release(database: str, version: str) -> str:
     """Return the newest release whose schema version is not newer than this one. Empty if all are newer."""
-    known = [name for name, first in VERSIONS.get(database, {}).items() if _numbers(first) <= _numbers(version)]
+    known = [
+        name for name, first in VERSIONS.get(database, {}).items() if parse_version(first) <= parse_version(version)
+    ]
     return known[-1] if known else ""
 
 
@@ -69,7 +71,13 @@ def parse_version(text: str) -> Version:
     numbers = re.match(r"[0-9]+(\.[0-9]+)*", text)
     if not numbers:
         return ()
-    return tuple(_numbers(numbers[0]))
+    return tuple(int(part) for part in numbers[0].split("."))
+
+
+def version_in(output: str) -> str:
+    """Return the first version in a program's output, such as `25.03.0`; empty if it has none."""
+    version = re.search(r"[0-9]+(\.[0-9]+)+", output)
+    return version[0] if version else ""
 
 
 def northd_version(options: Mapping[str, str]) -> str:
@@ -83,11 +91,7 @@ def lacks(database: str, since: str, until: str, has: str) -> bool:
 
     :param until: empty if there is no last release.
     """
-    if _numbers(has) > _numbers(list(VERSIONS[database].values())[-1]):
+    if parse_version(has) > parse_version(list(VERSIONS[database].values())[-1]):
         return bool(until)  # a release that is newer than all known ones
-    server = _numbers(release(database, has) or "0")
-    return server < _numbers(since or "0") or bool(until and server > _numbers(until))
-
-
-def _numbers(version: str) -> list[int]:
-    return [int(part) for part in version.split(".")]
+    server = parse_version(release(database, has))
+    return server < parse_version(since) or bool(until and server > parse_version(until))

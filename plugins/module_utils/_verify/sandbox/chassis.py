@@ -17,6 +17,7 @@ from ..._base.errors import InvalidValue
 from ..._base.ovsdb.client import Select
 from ..._base.program.daemons import DaemonFailed, Daemons
 from ..._ovn.southbound.read import native_rows
+from ..._ovn.tables.releases import parse_version, version_in
 from .site import QUIET, SandboxServer, wait_until
 
 CHASSIS_PROGRAMS = ("ovs-vswitchd", "ovn-controller")
@@ -33,7 +34,7 @@ _SETTINGS = {
     "ovn-remote-probe-interval": "0",
 }
 _MONITORED = Select("Interface", (("bfd", "includes", ["map", [["enable", "true"]]]),), ("options", "bfd_status"))
-_SCTP = [3, 5]  # a release of Open vSwitch
+_SCTP = (3, 5)  # a release of Open vSwitch
 Row = dict[str, Any]
 
 
@@ -185,8 +186,7 @@ class SandboxChassis:
 
     def tracks_sctp(self) -> bool:
         """Return whether connection tracking in user space knows the ports of SCTP."""
-        version = self._call("version").split()[3]
-        return [int(number) for number in version.split(".")[:2]] >= _SCTP
+        return parse_version(version_in(self._call("version"))) >= _SCTP
 
     def forget(self) -> None:
         """Forget all connections, as if a long time has passed."""

@@ -6,10 +6,10 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import parse_version, version_in
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.bgp.bird import (
     Interface,
     InvalidBgpSetting,
@@ -55,10 +55,10 @@ def _limit(given: Any) -> int:
 
 def _check_host(host: str, release: str, services: Mapping[str, Any], settings: Mapping[str, Any]) -> None:
     """Refuse hosts where EVPN cannot work."""
-    version = re.search(r"(\d+)\.(\d+)", release)
-    if version and tuple(map(int, version.groups())) < _SINCE:
+    version = parse_version(version_in(release))
+    if version and version < _SINCE:
         raise InvalidBgpSetting(
-            f"ovn_bgp_evpn: {host} runs OVN {version[0]}, which cannot connect to the fabric by EVPN. "
+            f"ovn_bgp_evpn: {host} runs OVN {version[0]}.{version[1]:02}, which cannot connect to the fabric by EVPN. "
             "Upgrade to OVN 26.03 or later."
         )
     if settings["routers"]:

@@ -18,6 +18,7 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.problems import restart_problems
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import leads
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import PackageManager
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import parse_version
 
 from .upgrades import BARRIERS, can_roll
 
@@ -68,7 +69,7 @@ class HostState:
                 known.update(package["versions"])
         if not self.manager.release_in_names:
             return sorted(known)
-        return sorted(set(map(release, known)), key=numbers)
+        return sorted(set(map(release, known)), key=parse_version)
 
     def oldest(self, source: str) -> str:
         """The oldest release of a source that is installed or still running."""
@@ -77,7 +78,7 @@ class HostState:
             for name, daemon in self.daemons.items()
             if name in _PROGRAMS[source] and daemon["release"]
         ]
-        return min([*self.installed(source), *running], key=numbers)
+        return min([*self.installed(source), *running], key=parse_version)
 
     @property
     def encap_types(self) -> set[str]:
@@ -128,11 +129,6 @@ def release(version: str) -> str:
     return match[1] if match else ""
 
 
-def numbers(version: str) -> list[int]:
-    """A release for comparison."""
-    return [int(part) for part in version.split(".")]
-
-
 def plan(
     central: Mapping[str, HostState], chassis: Mapping[str, HostState], restart_switch: bool = True
 ) -> dict[str, Any]:
@@ -146,7 +142,7 @@ def plan(
     nothing: dict[str, Any] = {"procedure": "none", "pin": [], "first": [], "central": [], "last": []}
     if refusals:
         return {"refusals": refusals, **nothing}
-    old = min((host.oldest("ovn") for host in hosts.values()), key=numbers)
+    old = min((host.oldest("ovn") for host in hosts.values()), key=parse_version)
     new = next(iter(hosts.values())).offered("ovn")
     due_central = _due_central(central)
     due_chassis = _due_chassis(chassis, restart_switch)
@@ -188,7 +184,7 @@ def _describe_up_to_date(running: str, hosts: Mapping[str, HostState]) -> str:
     any_host = next(iter(hosts.values()))
     if any_host.manager.release_in_names:
         newest = any_host.versions("ovn")[-1]
-        if numbers(newest)[:2] > numbers(running)[:2]:
+        if parse_version(newest)[:2] > parse_version(running)[:2]:
             text += f" The package sources also have {newest}; ovn_release selects the release."
     stale = []
     for host in hosts.values():
@@ -232,8 +228,8 @@ def _refuse_host(host: HostState) -> list[str]:
     refusals = []
     for source, title in _TITLES.items():
         offer = host.offered(source)
-        newest = max(host.installed(source), key=numbers, default="")
-        if offer and numbers(offer) < numbers(newest):
+        newest = max(host.installed(source), key=parse_version, default="")
+        if offer and parse_version(offer) < parse_version(newest):
             keep = f"Set {_VARIABLES[source]} to the installed release. " if host.manager.release_in_names else ""
             refusals.append(
                 f"{host.name}: {title} {newest} is installed, and {offer} is older. A downgrade is not possible. {keep}"
