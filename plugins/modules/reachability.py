@@ -430,7 +430,7 @@ quick_start()
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
-from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few_lines, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import write_file
 from ansible_collections.northbound.ovn.plugins.module_utils._task.expectations import (
     EXPECTATIONS_SPEC,
@@ -460,9 +460,7 @@ def failure_message(params: dict[str, Any], checks: list[dict[str, Any]], failur
         lines = [f"{len(failures)} of {len(checks)} expectations were not met"]
     else:
         lines = [f"{len(failures)} of {len(checks)} packets were not handled as expected"]
-    lines += [f"{entry['name']}: {entry['summary']}" for entry in failures[:SHOWN]]
-    if len(failures) > SHOWN:
-        lines.append(f"and {len(failures) - SHOWN} more")
+    lines += few_lines([f"{entry['name']}: {entry['summary']}" for entry in failures], SHOWN)
     # explain needs the running network
     if not (has_no_site(params) or has_change(params) or params["without"] or params["archive"]):
         lines += next_step([entry for entry in failures if not params["expectations"][entry["expectation"]]["source"]])

@@ -6,11 +6,16 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 FEW = 5
 # All control characters except tabs and line breaks, and those that change the direction of a text.
 _CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
+
+
+def and_more(number: int) -> str:
+    """Return the end of a shortened list."""
+    return f"and {number:,} more"
 
 
 def few(names: Iterable[str], limit: int = FEW) -> str:
@@ -18,8 +23,15 @@ def few(names: Iterable[str], limit: int = FEW) -> str:
     listed = list(names)
     shown = ", ".join(listed[:limit])
     if len(listed) > limit:
-        return f"{shown} and {len(listed) - limit} more"
+        return f"{shown} {and_more(len(listed) - limit)}"
     return shown
+
+
+def few_lines(lines: Sequence[str], limit: int) -> list[str]:
+    """Return the first lines of a long list."""
+    if len(lines) > limit:
+        return [*lines[:limit], and_more(len(lines) - limit)]
+    return list(lines)
 
 
 def counted(number: int, noun: str) -> str:

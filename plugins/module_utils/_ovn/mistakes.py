@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any, Optional, TypeVar
 
+from .._base.text import few_lines
 from .values import InvalidPolicy
 
 T = TypeVar("T")
@@ -45,7 +46,5 @@ class Mistakes:
             return
         if len(messages) == 1:
             raise self.errors[0]
-        lines = [f"{len(messages):,} errors:", *messages[:SHOWN]]
-        if len(messages) > SHOWN:
-            lines.append(f"and {len(messages) - SHOWN:,} more")
+        lines = [f"{len(messages):,} errors:", *few_lines(messages, SHOWN)]
         raise InvalidPolicy("\n".join(lines))

@@ -16,6 +16,7 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import InvalidValue
+from .._base.text import and_more
 from .._ovn.graph.names import INTERNET
 from .._ovn.slice.finder import IslandFinder
 from .._ovn.slice.island import Island
@@ -125,5 +126,5 @@ def _check_expectations(params: dict[str, Any], expectations: Numbered, tools: T
     if simulated:
         because = f"{simulated[0]['title']}: {simulated[0]['simulated_because']}"
         if len(simulated) > 1:
-            because += f" (and {len(simulated) - 1} more)"
+            because += f" ({and_more(len(simulated) - 1)})"
     return {"checks": checks, "left_out": left_out, "complaints": complaints, "simulated_because": because}

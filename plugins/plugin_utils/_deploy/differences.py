@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.databases import (
     cluster_plan,
     cluster_problems,
@@ -129,10 +130,7 @@ def _notes(found: Found, singular: str, plural: str) -> Iterator[str]:
     new = [host for host, result in found.items() if result["new"]]
     differing = [host for host, result in found.items() if result["differences"] and not result["new"]]
     if new:
-        names = ", ".join(new[:_SHOWN])
-        if len(new) > _SHOWN:
-            names += f" and {len(new) - _SHOWN} more"
-        yield f"{names}: new {plural if len(new) > 1 else singular}"
+        yield f"{few(new, _SHOWN)}: new {plural if len(new) > 1 else singular}"
     for host in differing[:_SHOWN]:
         for reason in dict.fromkeys(chain(*found[host]["differences"].values())):
             yield f"{host}: {reason}"

@@ -12,6 +12,7 @@ from datetime import datetime, timezone
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import and_more
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.relations import load_balancers_of
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.named import label_of
 
@@ -142,7 +143,7 @@ def _section(title: str, rules: Sequence[Row], senders: Mapping[str, Counter[str
             line += ", logged from " + ", ".join(f"{address} ({packets})" for address, packets in frequent)
         yield line
     if len(rules) > _SHOWN:
-        yield f"And {len(rules) - _SHOWN} more."
+        yield f"{and_more(len(rules) - _SHOWN).capitalize()}."
 
 
 def _usage(rule: Row) -> str:

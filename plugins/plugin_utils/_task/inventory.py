@@ -16,6 +16,7 @@ from ansible.plugins.inventory import BaseInventoryPlugin, Cacheable, Constructa
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._base.key_text import may_be_password
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few_lines
 from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import (
     HIDDEN,
     check_client_files,
@@ -59,9 +60,7 @@ class RowInventory(BaseInventoryPlugin, Constructable, Cacheable):
             if problem:
                 problems.append(f"{name!r}: {problem}.")
         if problems:
-            lines = problems[:SHOWN]
-            if len(problems) > SHOWN:
-                lines.append(f"The same holds for {len(problems) - SHOWN} more.")
+            lines = few_lines(problems, SHOWN)
             self.display.warning(Diagnostic("inventory_host_problem", path, "\n".join(lines)).line)
 
     def host(self, row: Row) -> str:

@@ -11,6 +11,7 @@ from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 from typing import Any, NamedTuple, Optional, Union
 
 from ..._base.errors import InvalidValue
+from ..._base.text import and_more
 
 Address = Union[IPv4Address, IPv6Address]
 
@@ -194,6 +195,6 @@ def plan(pool: PortPool, ports: Iterable[PoolPort]) -> PoolPlan:
 
 def _too_small(pool: PortPool, planned: PoolPlan) -> str:
     draining = sum(port.used and port.address in pool.addresses for port in planned.leaving)
-    and_used = f", and {draining} more that workloads still use" if draining else ""
+    and_used = f", {and_more(draining)} that workloads still use" if draining else ""
     needed = f"{pool.size} for each of {len(pool.chassis)} chassis{and_used}"
     return f"{pool.addresses} has too few addresses; the pool needs {needed}. Choose a larger range, or a smaller size"

@@ -12,6 +12,7 @@ from ..._base.ovsdb.changes import Changes, Operation, uuids_in
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import Schema, SchemaColumn
 from ..._base.ovsdb.view import View
+from ..._base.text import and_more
 from ..._ovn.tables.declare import Entity
 from ..._ovn.tables.named import label_of
 from .current import Current, StoredRow
@@ -148,5 +149,5 @@ def _label(schema: Schema, table: str, values: dict[str, Any]) -> str:
 def _screenful(labels: list[str]) -> list[str]:
     shown = sorted(labels)[:SHOWN]
     if len(labels) > SHOWN:
-        shown.append(f"and {len(labels) - SHOWN} more, {len(labels)} in total")
+        shown.append(f"{and_more(len(labels) - SHOWN)}, {len(labels)} in total")
     return shown

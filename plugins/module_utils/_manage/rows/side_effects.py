@@ -16,6 +16,7 @@ from ..._base.ovsdb.changes import Changes
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.query import all_rows, having, including
 from ..._base.ovsdb.view import Row, View
+from ..._base.text import few
 from ..._ovn.relations import ADDRESS_COLUMNS, BALANCER_COLUMNS, GATEWAY_COLUMNS, address_entries, load_balancers_of
 from ..._ovn.southbound.equal_routes import is_within
 from ..._ovn.tables.known_bugs import STATEFUL_ACL_STOPS_EVPN
@@ -77,11 +78,11 @@ def _rules_without_ports(client: Client, changes: Changes) -> Iterator[Diagnosti
 
     skipping = _skipping_switches(View(client, _RULE_COLUMNS, changes), needed_groups)
     for (group, match), switches in sorted(skipping.items()):
-        more = f" and {len(switches) - 1} more" if len(switches) > 1 else ""
+        where = few([f'"{switch}"' for switch in sorted(switches)], 1)
         yield Diagnostic(
             "port_group_not_in_switch",
             f"port group {group}",
-            f'has no port in switch "{min(switches)}"{more}, so OVN skips the whole rule "{excerpt(match)}" there',
+            f'has no port in switch {where}, so OVN skips the whole rule "{excerpt(match)}" there',
             "write a rule for each port group",
         )
 

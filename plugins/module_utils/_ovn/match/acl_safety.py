@@ -19,6 +19,7 @@ from ..._base.ovsdb.changes import Changes, Operation
 from ..._base.ovsdb.client import Client, Select, guard
 from ..._base.ovsdb.query import all_rows, by_uuid, including
 from ..._base.ovsdb.view import View
+from ..._base.text import few, few_lines
 from .acl_conflicts import AclRule, contradictions, unprotected
 from .acl_terms import CONTRADICTING, NO_DEFAULT
 from .lexer import SET, tokens
@@ -82,10 +83,8 @@ def check_acls(
         if not problems:
             return list(_guards(changes, _with_one_of(scopes, changed), acls))
         if problems == earlier_problems:  # problems found once may come from a write between two reads
-            more = f"; and {len(problems) - _SHOWN} more" if len(problems) > _SHOWN else ""
-            raise InvalidValue(
-                f"{'; '.join(problems[:_SHOWN])}{more}", option="refuse", table="ACL", details="\n".join(problems)
-            )
+            shown = "; ".join(few_lines(problems, _SHOWN))
+            raise InvalidValue(shown, option="refuse", table="ACL", details="\n".join(problems))
         earlier_problems = problems
 
 
@@ -246,9 +245,8 @@ def _without_default(rules: list[AclRule], checked: Collection[str], names: dict
     for rule in unprotected(rules, checked):
         allowing.setdefault((rule.holder, rule.direction), []).append(_label(rule))
     for (holder, _direction), labels in allowing.items():
-        more = f" and {len(labels) - _SHOWN} more" if len(labels) > _SHOWN else ""
         yield (
-            f"{NO_DEFAULT}: {names[holder]} allows {', '.join(labels[:_SHOWN])}{more}, "
+            f"{NO_DEFAULT}: {names[holder]} allows {few(labels, _SHOWN)}, "
             "but no ACL drops the other packets; OVN allows packets that match no ACL. "
             "Add an ACL of lower priority with action drop and a match that covers all of these, "
             "or set default_acl_drop in the options of nb_global"

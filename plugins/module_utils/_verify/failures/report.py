@@ -316,10 +316,9 @@ def _reasons(states: Sequence[ServiceState]) -> list[str]:
 def _check(names: Collection[str], known: Collection[str], option: str, what: str) -> None:
     for name in names:
         if name not in known:
-            more = ", ..." if len(known) > _LISTED else ""
             raise InvalidValue(
                 f"{name} is not a {what}",
                 option=option,
-                remedy=f"use one of {', '.join(sorted(known)[:_LISTED])}{more}",
+                remedy=f"use one of {few(sorted(known), _LISTED)}",
                 object=name,
             )

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ..._base.text import few
+from ..._base.text import and_more, few
 from ..._ovn.picture.mermaid import arrows, code
 from ..trace.rows import title_of
 from .findings import CLOSED, MOVED, OPENED, UNKNOWN, leaves
@@ -75,7 +75,7 @@ def markdown(rows: Rows, left_out: int) -> str:
         cells = [_TITLES[line.kind], code(line.senders), code(line.receivers), code(line.packets), code(line.rule)]
         texts.append(f"| {' | '.join(cells)} |")
     if left_out:
-        texts += ["", f"And {left_out} more."]
+        texts += ["", f"{and_more(left_out).capitalize()}."]
     return "\n".join(texts) + "\n"
 
 

@@ -12,6 +12,7 @@ from itertools import chain, islice
 from typing import NamedTuple, Optional
 
 from ..._base.errors import InvalidValue, NotFound
+from ..._base.text import few
 from ..._ovn.graph.names import INTERNET
 from ..._ovn.graph.ports import Network, Row
 from ..._ovn.southbound.read import items
@@ -246,11 +247,7 @@ def _carriers(network: Network, row: Row) -> Iterable[str]:
 
 
 def _label(lists: Mapping[str, list[str]]) -> str:
-    names = list(chain.from_iterable(lists.values()))
-    label = ", ".join(names[:3])
-    if len(names) > 3:
-        label += f" and {len(names) - 3} more"
-    return label
+    return few(chain.from_iterable(lists.values()), 3)
 
 
 def traces(tracer: Tracer, example: Example) -> list[Traced]:

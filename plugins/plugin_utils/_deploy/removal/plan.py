@@ -13,6 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatch
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import offload, uplinks
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.controller_status import (
     RESTORE_WAIT,
@@ -93,8 +94,7 @@ def _refusals(hosts: Mapping[str, Mapping[str, Any]], settings: Settings) -> Ite
     for host, parts in hosts.items():
         names = parts["workloads"]
         if names and not settings["ports"]:
-            more = f" and {len(names) - _SHOWN} more" if len(names) > _SHOWN else ""
-            yield f"{host}: workloads would lose their network: {', '.join(names[:_SHOWN])}{more}."
+            yield f"{host}: workloads would lose their network: {few(names, _SHOWN)}."
         if "ovn-ic.service" in parts["units"]:
             yield (
                 f"{host}: connected to other sites, which would keep the routes of this one. "

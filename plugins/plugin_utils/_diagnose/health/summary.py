@@ -10,7 +10,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic, accepted_line
-from ansible_collections.northbound.ovn.plugins.module_utils._base.text import FEW, counted, few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import FEW, and_more, counted, few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, Terminal, playbook, run_lines
 
 Block = list[str]  # lines that belong together
@@ -34,7 +34,7 @@ class ShownFinding(NamedTuple):
         code = f" [{self.code}]" if self.code else ""
         lines = [f"{label:<9}{place}{text}{code}", *run_lines(self.commands[:FEW], terminal)]
         if len(self.commands) > FEW:
-            lines.append(f"{'':<9}and {len(self.commands) - FEW} more commands, which the next run shows")
+            lines.append(f"{'':<9}{and_more(len(self.commands) - FEW)} commands, which the next run shows")
         return lines
 
 

@@ -15,7 +15,7 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import number_of
-from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import and_more, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.scope import natural
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import ALLOW
 
@@ -96,7 +96,7 @@ def cut(cell: Cell, most: int = FEW) -> Cell:
     """Return the first texts of a cell, and the number of the others."""
     if len(cell) <= most + 1:
         return cell
-    return [*cell[:most], FixedText(f"and {len(cell) - most:,} more")]
+    return [*cell[:most], FixedText(and_more(len(cell) - most))]
 
 
 def states(workloads: Iterable[Row]) -> list[tuple[str, int]]:

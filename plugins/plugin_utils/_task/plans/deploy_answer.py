@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import and_more, few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.mtu import recorded_underlay
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.expiry import expiry_lines
 
@@ -101,7 +101,7 @@ def _shortened(differences: Sequence[str]) -> Iterator[str]:
         yield "Before the run:"
     yield from (f"  {line}" for line in differences[:_SHOWN])
     if len(differences) > _SHOWN:
-        yield f"  and {len(differences) - _SHOWN} more, which are listed above"
+        yield f"  {and_more(len(differences) - _SHOWN)}, which are listed above"
 
 
 def _work_left(run: DeployRun) -> Iterator[str]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few_lines
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command
 
 from .site import Result
@@ -17,9 +18,7 @@ _MOST_FAILURES = 5
 
 def first(failures: Sequence[str]) -> list[str]:
     """Return the first lines of many."""
-    if len(failures) <= _MOST_FAILURES:
-        return list(failures)
-    return [*failures[:_MOST_FAILURES], f"and {len(failures) - _MOST_FAILURES} more"]
+    return few_lines(failures, _MOST_FAILURES)
 
 
 def tested_lines(result: Optional[Result], expectations: int) -> list[str]:

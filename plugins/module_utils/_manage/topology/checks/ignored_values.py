@@ -14,6 +14,7 @@ from ...._base.diagnostic import Diagnostic
 from ...._base.errors import SchemaMismatch
 from ...._base.ovsdb.client import Client
 from ...._base.ovsdb.schema import Schema
+from ...._base.text import and_more
 from ...._ovn.match.columns import matches_in
 from ...._ovn.match.task import Matches
 from ...._ovn.tables.needs import NEEDS
@@ -92,7 +93,7 @@ def _names_read_as_numbers(new: list[Node]) -> Iterator[Diagnostic]:
     first = numbered[0]
     number = int(first.desired.columns["name"])
     text = f"{number // 3600}:{number // 60 % 60:02}:{number % 60:02}"
-    more = f" (and {len(numbered) - 1} more names are numbers)" if len(numbered) > 1 else ""
+    more = f" ({and_more(len(numbered) - 1)} names are numbers)" if len(numbered) > 1 else ""
     yield Diagnostic(
         "name_is_number",
         f"{first.path}.name",

@@ -76,8 +76,7 @@ def _check_limit(rows: list[PrunedRow], owned: int, limit: str) -> None:
 
 
 def _named(rows: list[PrunedRow]) -> str:
-    more = f" and {len(rows) - LISTED} more" if len(rows) > LISTED else ""
-    return ", ".join(f"{pruned.kind.entity.table} {pruned.label}" for pruned in rows[:LISTED]) + more
+    return few((f"{pruned.kind.entity.table} {pruned.label}" for pruned in rows), LISTED)
 
 
 def removes_subnets(changes: list[RowChange]) -> bool:

@@ -14,7 +14,7 @@ from typing import Any, Callable, NamedTuple, Optional
 from ...._base.diagnostic import Diagnostic
 from ...._base.errors import InvalidValue, TaskError
 from ...._base.ovsdb.schema import is_uuid
-from ...._base.text import printable
+from ...._base.text import and_more, printable
 from ...._ovn.match.columns import matches_in
 from ...._ovn.match.task import Matches
 from ...._ovn.network.row_marks import has_rule_mark
@@ -279,7 +279,7 @@ class Problems:
         messages = [_shortened(problem.message) for problem in self.found]
         shown = messages[:SHOWN]
         if self.count > SHOWN:
-            shown.append(f"and {self.count - SHOWN:,} more")
+            shown.append(and_more(self.count - SHOWN))
         raise InvalidValue(self.wording.errors(self.count, "; ".join(shown)), details="\n".join(messages))
 
 
