@@ -19,7 +19,7 @@ from ansible.module_utils.basic import AnsibleModule
 from .._base.diagnostic import Diagnostic
 from .._base.errors import InvalidValue, TaskError
 from .._base.ovsdb.client import Client, Select
-from .._base.ovsdb.remotes import host_name_in
+from .._base.ovsdb.resolver import host_name_in
 from .._base.program.daemons import Daemons
 from .._base.text import few
 from .._deploy.cluster.member import run_tool

@@ -14,7 +14,7 @@ import time
 from collections.abc import Callable, Mapping
 from functools import lru_cache
 from itertools import compress
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple
 
 from ..errors import (
     ConnectFailed,
@@ -34,11 +34,9 @@ from ..errors import (
     reading_from,
 )
 from .connection import Connection, Tls
-from .remotes import Server, host_name_in
+from .remotes import Server, servers_of
+from .resolver import Lookup
 from .schema import Schema
-
-if TYPE_CHECKING:
-    from .resolver import Lookup
 
 REMOTE = re.compile(r"unix:/.+|(tcp|ssl):(\[[0-9A-Fa-f:.%\w]+\]|[^\[\]:\s]+):\d{1,5}")
 RETRY_MIN, RETRY_MAX = 0.05, 1.0  # seconds between two rounds over the remotes
@@ -269,13 +267,13 @@ class Client:
         """Try all remotes in rounds until one is suitable, or no retry can help."""
         pause = RETRY_MIN
         patience = PATIENCE
-        lookups: dict[str, Lookup] = {}
+        lookups: dict[str, Lookup] = {}  # a slow lookup continues while other remotes are tried
         while True:
             errors: list[ConnectFailed] = []
             is_cut_short = False  # whether a server might have responded with more patience
             for remote in self._remotes:
                 try:
-                    servers = self._servers(remote, lookups, patience)
+                    servers = servers_of(remote, self._attempt_deadline(patience, len(self._remotes)), lookups)
                 except NameNotResolved as e:
                     errors.append(e)
                     continue
@@ -292,15 +290,6 @@ class Client:
             time.sleep(pause)
             pause = min(2 * pause, RETRY_MAX)
             patience *= 2
-
-    def _servers(self, remote: str, lookups: dict[str, Lookup], patience: float) -> list[Server]:
-        """Return the servers of a remote. A slow lookup stays in `lookups`, and continues while others are tried."""
-        if not host_name_in(remote):
-            return [Server(remote)]
-        from .resolver import Lookup
-
-        lookup = lookups.setdefault(remote, Lookup(remote))
-        return lookup.servers(self._attempt_deadline(patience, len(self._remotes)))
 
     def _attempt_deadline(self, patience: float, candidates: int) -> float:
         if candidates == 1:

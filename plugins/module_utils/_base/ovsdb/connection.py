@@ -20,7 +20,8 @@ with contextlib.suppress(ImportError):
     from ovs.stream import Stream
 
 from ..errors import ConnectFailed, ConnectionLost, TaskError, Timeout, TlsFailed, reading_from
-from .remotes import Server, host_name_in
+from .remotes import Server
+from .resolver import host_name_in
 from .schema import check_text
 
 CHUNK = 1 << 18  # bytes per read; larger reads are not faster

@@ -15,8 +15,7 @@ from typing import NamedTuple
 from ..errors import ConnectFailed, NameNotResolved, NotLeader, TaskError
 from .client import combined
 from .connection import Connection
-from .remotes import Server
-from .resolver import servers_of
+from .remotes import Server, servers_of
 
 PATIENCE = 2  # seconds for a member with a quorum, if one without has answered
 

@@ -5,16 +5,12 @@
 
 from __future__ import annotations
 
+import socket
+import time
 from typing import NamedTuple
 
-
-def host_name_in(remote: str) -> str:
-    """Return the host name in a remote; empty for an IP address or a Unix socket."""
-    protocol, _colon, endpoint = remote.partition(":")
-    host = endpoint.rpartition(":")[0].strip("[]")
-    if protocol not in ("tcp", "ssl") or ":" in host or not host.strip("0123456789."):
-        return ""
-    return host
+from ..errors import NameNotResolved
+from .resolver import Lookup, host_and_port, host_name_in
 
 
 class Server(NamedTuple):
@@ -32,6 +28,36 @@ class Server(NamedTuple):
         if not self.address:
             return self.remote
         protocol = self.remote.partition(":")[0]
-        port = self.remote.rpartition(":")[2]
+        _name, port = host_and_port(self.remote)
         host = f"[{self.address}]" if ":" in self.address else self.address
         return f"{protocol}:{host}:{port}"
+
+
+def servers_of(remote: str, deadline: float, lookups: dict[str, Lookup] | None = None) -> list[Server]:
+    """Return the servers of any remote. Only a host name can have more than one.
+
+    :param lookups: keeps the lookups for further calls, so that a slow one continues.
+    :raises NameNotResolved: the lookup failed, or did not finish until `deadline` (`time.monotonic()`).
+    """
+    name = host_name_in(remote)
+    if not name:
+        return [Server(remote)]
+    if lookups is None:
+        lookups = {}
+    if name not in lookups:
+        lookups[name] = Lookup(name)
+    try:
+        return [Server(remote, address) for address in lookups[name].addresses(deadline - time.monotonic())]
+    except OSError as e:
+        is_temporary = e.errno == socket.EAI_AGAIN
+        if is_temporary:
+            del lookups[name]
+        reason = e.strerror or str(e)
+        error = NameNotResolved(
+            f"cannot resolve the host name in {remote}: {reason}",
+            remedy=f"check the spelling, and run `getent ahosts {name}` on {socket.gethostname()}",
+            remote=remote,
+            details=reason,
+        )
+        error.transient = is_temporary or isinstance(e, TimeoutError)
+        raise error from e

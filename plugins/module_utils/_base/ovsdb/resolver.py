@@ -3,76 +3,62 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Resolve the host names in remotes with the system's resolver, within a time limit.
 
-The `ovs` library resolves names only with the optional `unbound` package, and then uses only one address.
+The `ovs` library resolves names only with the optional `unbound` package, and then uses only one address. The
+ovn_controller role installs this file in the ovn_chassis package, so it imports only the standard library.
 """
 
 from __future__ import annotations
 
 import socket
-import threading
-import time
 
-from ..errors import NameNotResolved
-from .remotes import Server, host_name_in
+
+def host_and_port(remote: str) -> tuple[str, int]:
+    """Return the host, without brackets, and the port of a TCP or TLS remote."""
+    endpoint = remote.partition(":")[2]
+    host, _colon, port = endpoint.rpartition(":")
+    if not host or not port.isdecimal():
+        host, port = endpoint, "6640"  # as in Open vSwitch
+    return host.strip("[]"), int(port)
+
+
+def host_name_in(remote: str) -> str:
+    """Return the host name in a remote; empty for an IP address or a Unix socket."""
+    host, _port = host_and_port(remote)
+    if not remote.startswith(("tcp:", "ssl:")) or ":" in host or not host.strip("0123456789."):
+        return ""
+    return host
 
 
 class Lookup:
-    """The lookup of one remote's host name. It runs in a thread, because `getaddrinfo` has no timeout."""
+    """The lookup of a host name, which starts at once. It runs in a thread, because `getaddrinfo` has no timeout."""
 
-    def __init__(self, remote: str) -> None:
-        self._remote = remote
-        self._name = host_name_in(remote)
+    def __init__(self, name: str | bytes) -> None:
+        import threading  # only host names need it
+
         self._addresses: list[str] = []
-        self._reason = ""
-        self._is_temporary = False
-        self._thread: threading.Thread | None = None
+        self._error: OSError | None = None
+        self._thread = threading.Thread(target=self._resolve, args=(name,), daemon=True)
+        self._thread.start()
 
-    def servers(self, deadline: float) -> list[Server]:
-        """Return a server for each address, in the resolver's order.
+    def addresses(self, seconds: float) -> list[str]:
+        """Wait for the addresses, and return them in the resolver's order.
 
-        After a timeout, the next call waits for the same lookup. After a temporary failure, it starts a new one.
-
-        :raises NameNotResolved: the lookup failed, or did not finish until `deadline` (`time.monotonic()`).
+        :raises TimeoutError: the lookup is still running, and the next call waits for it again.
+        :raises OSError: the lookup has failed.
         """
-        if self._thread is None:
-            self._thread = threading.Thread(target=self._resolve, daemon=True)
-            self._thread.start()
-        self._thread.join(max(deadline - time.monotonic(), 0))
+        self._thread.join(max(seconds, 0))
         if self._thread.is_alive():
-            raise self._failure("no response from the resolver in time", transient=True)
-        if self._addresses:
-            return [Server(self._remote, address) for address in self._addresses]
-        if self._is_temporary:
-            self._thread = None
-        raise self._failure(self._reason, self._is_temporary)
+            raise TimeoutError("no response from the resolver in time")
+        if self._error:
+            raise self._error
+        return self._addresses
 
-    def _resolve(self) -> None:
+    def _resolve(self, name: str | bytes) -> None:
         try:
-            entries = socket.getaddrinfo(self._name, None, type=socket.SOCK_STREAM)
-        except OSError as e:
-            self._reason = e.strerror or str(e)
-            self._is_temporary = e.errno == socket.EAI_AGAIN
+            entries = socket.getaddrinfo(name, None, type=socket.SOCK_STREAM)
+        except OSError as error:
+            self._error = error
         except ValueError:  # such as an empty label
-            self._reason = "not a valid host name"
+            self._error = OSError("not a valid host name")
         else:
             self._addresses = list(dict.fromkeys(str(endpoint[0]) for *_kind, endpoint in entries))
-
-    def _failure(self, reason: str, transient: bool) -> NameNotResolved:
-        error = NameNotResolved(
-            f"cannot resolve the host name in {self._remote}: {reason}",
-            remedy=f"check the spelling, and run `getent ahosts {self._name}` on {socket.gethostname()}",
-            remote=self._remote,
-            details=reason,
-        )
-        error.transient = transient
-        return error
-
-
-def servers_of(remote: str, deadline: float) -> list[Server]:
-    """Return the servers of any remote. Only a host name can have more than one.
-
-    :raises NameNotResolved: the lookup failed, or did not finish until `deadline` (`time.monotonic()`).
-    """
-    if not host_name_in(remote):
-        return [Server(remote)]
-    return Lookup(remote).servers(deadline)

@@ -11,7 +11,8 @@ import time
 from typing import Any
 
 from ..._base.errors import InvalidValue, NameNotResolved
-from ..._base.ovsdb.remotes import host_name_in
+from ..._base.ovsdb.remotes import servers_of
+from ..._base.ovsdb.resolver import host_name_in
 from ..._base.program.run import Run
 from ..ovs import liveness
 from .member import (
@@ -92,8 +93,6 @@ def _ask_any_address(run: Run, remote: str, name: str, timeout: int, tls: list[s
     """Return the remote at which a member responds, and its state. ovsdb-client tries only one address of a name."""
     if not host_name_in(remote):
         return remote, ask_server(run, remote, name, timeout, tls)
-    from ..._base.ovsdb.resolver import servers_of
-
     deadline = time.monotonic() + timeout
     targets = [server.numeric for server in servers_of(remote, deadline)]
     if remote.startswith("ssl:"):

@@ -12,7 +12,7 @@ from typing import Optional
 
 from ..._base.addresses import split_remote, version_of_text
 from ..._base.errors import NameNotResolved
-from ..._base.ovsdb.resolver import servers_of
+from ..._base.ovsdb.remotes import servers_of
 from ..._base.program.run import Run
 from ..._base.text import few
 from ..._ovn.fault import Code, Fault, Stops

@@ -13,10 +13,9 @@ import ssl
 import time
 from collections.abc import Iterable
 
-from ..._base.addresses import split_remote
 from ..._base.errors import NameNotResolved
-from ..._base.ovsdb.remotes import Server, host_name_in
-from ..._base.ovsdb.resolver import servers_of
+from ..._base.ovsdb.remotes import Server, servers_of
+from ..._base.ovsdb.resolver import host_and_port, host_name_in
 from .files import Files, certificates, fingerprint
 
 # A server refuses a certificate only after the handshake, so its first reply shows that it accepted the certificate.
@@ -60,8 +59,7 @@ def served_fingerprint(files: Files, endpoint: str, timeout: float) -> str:
 
 
 def _handshake(context: ssl.SSLContext, server: Server, timeout: float) -> str:
-    host, port = split_remote(server.numeric)
-    with socket.create_connection((host, int(port)), timeout) as plain:
+    with socket.create_connection(host_and_port(server.numeric), timeout) as plain:
         try:
             with context.wrap_socket(plain, server_hostname=host_name_in(server.remote) or None) as secure:
                 secure.sendall(_ECHO)

@@ -16,7 +16,7 @@ from typing import Optional
 from ..._base.errors import ConnectionLost, InvalidValue, TaskError, Timeout
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.connection import Connection, Tls
-from ..._base.ovsdb.remotes import host_name_in
+from ..._base.ovsdb.resolver import host_name_in
 from ..._base.program.run import Run
 from ..._base.program.shell import PIDFILE, Shell
 from ..._base.untrusted_files import open_file

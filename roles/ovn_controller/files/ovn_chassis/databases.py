@@ -19,6 +19,7 @@ import time
 from collections.abc import Iterator, Mapping, Sequence
 
 from .port_settings import Problem, Row, Value, plain
+from .resolver import Lookup, host_and_port, host_name_in
 
 TIMEOUT = 30  # seconds for each step; while a host boots, its daemons may still be starting
 GREETING = 1  # seconds in which a server must respond before the next one is tried; it grows with each round
@@ -38,52 +39,6 @@ def tls_context(private_key: str, certificate: str, ca_cert: str, _changed: tupl
     context.load_cert_chain(certificate, private_key)
     context.load_verify_locations(ca_cert)
     return context
-
-
-def host_and_port(remote: str) -> tuple[str, int]:
-    """Return the host, without brackets, and the port of a TCP or TLS remote."""
-    endpoint = remote.partition(":")[2]
-    host, _colon, port = endpoint.rpartition(":")
-    if not host or not port.isdigit():
-        host, port = endpoint, "6640"  # as in Open vSwitch
-    return host.strip("[]"), int(port)
-
-
-def host_name_in(remote: str) -> str:
-    """Return the host name in a remote; empty for an IP address or a Unix socket."""
-    if remote.startswith("unix:"):
-        return ""
-    host, _port = host_and_port(remote)
-    if ":" in host or not host.strip("0123456789."):
-        return ""
-    return host
-
-
-class Lookup:
-    """The lookup of a host name, which starts at once. It runs in a thread, because `getaddrinfo` has no timeout."""
-
-    def __init__(self, name: str) -> None:
-        import threading  # only host names need it
-
-        self._name = name
-        self._addresses: list[str] = []
-        self._reason = "no response from the resolver in time"
-        self.thread = threading.Thread(target=self._resolve, daemon=True)
-        self.thread.start()
-
-    def _resolve(self) -> None:
-        try:
-            entries = socket.getaddrinfo(self._name.encode(), None, type=socket.SOCK_STREAM)
-        except OSError as error:
-            self._reason = error.strerror or str(error)
-        else:
-            self._addresses = list(dict.fromkeys(str(endpoint[0]) for *_kind, endpoint in entries))
-
-    def addresses(self) -> list[str]:
-        """Return the addresses, or raise OSError if there are none yet."""
-        if not self._addresses:
-            raise OSError(f"cannot resolve {self._name}: {self._reason}")
-        return self._addresses
 
 
 def open_socket(remote: str, seconds: float, tls: Sequence[str], address: str = "") -> socket.socket:
@@ -233,11 +188,13 @@ class Database:
         raise ConnectionError(", ".join(reasons))
 
     def _resolve(self, name: str, seconds: float) -> list[str]:
-        lookup = self._lookups.pop(name, None) or Lookup(name)
-        lookup.thread.join(seconds)
-        if lookup.thread.is_alive():
-            self._lookups[name] = lookup
-        return lookup.addresses()
+        lookup = self._lookups.pop(name, None) or Lookup(name.encode())  # bytes save the import of a codec
+        try:
+            return lookup.addresses(seconds)
+        except OSError as error:
+            if isinstance(error, TimeoutError):
+                self._lookups[name] = lookup
+            raise OSError(f"cannot resolve {name}: {error.strerror or error}") from error
 
     def _connect_to_server(self, remote: str, seconds: float, address: str = "") -> Connection:
         """Connect to a server. One that has lost its cluster still responds, with old data."""

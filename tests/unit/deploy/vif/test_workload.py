@@ -38,7 +38,7 @@ def test_start_needs_no_slow_import() -> None:
         "import sys; sys.path.insert(0, sys.argv[1]); from ovn_chassis.drivers import cni, podman; print(*sys.modules)"
     )
     loaded = run(sys.executable, "-BES", "-c", code, ROOT / "roles/ovn_controller/files")
-    assert not {"dataclasses", "pathlib", "ssl", "subprocess", "typing"}.intersection(loaded.split())
+    assert not {"dataclasses", "pathlib", "ssl", "subprocess", "threading", "typing"}.intersection(loaded.split())
 
 
 def test_no_platform() -> None:
