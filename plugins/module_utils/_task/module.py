@@ -20,9 +20,9 @@ from .._base.errors import InvalidValue
 from .._base.ovsdb.client import Client
 from .._base.ovsdb.connection import Tls
 from .._base.repeated_keys import RepeatedKey, json_load
+from .._base.time_limit import limit_work
 from .key_options import KeyPathModule
 from .outcome import missing_library
-from .time_limit import limit_work
 from .warning_module import WarningModule
 
 NORTHBOUND = "OVN_Northbound"

@@ -14,7 +14,7 @@ from typing import Any, Callable
 from ansible.module_utils.basic import AnsibleModule, missing_required_lib
 
 from .._base.errors import INSTALL_LIBRARIES, TaskError, Timeout
-from .time_limit import WorkTooLong, limit_work
+from .._base.time_limit import WorkTooLong, limit_work
 
 
 def guarded(module: AnsibleModule, work: Callable[[], dict[str, Any]]) -> None:

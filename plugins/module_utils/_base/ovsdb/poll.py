@@ -15,7 +15,7 @@ from .client import Client
 POLL = 0.02  # seconds between two reads
 
 
-def wait_until(client: Client, reached: Callable[[], bool], timed_out: Callable[[], TaskError]) -> None:
+def poll(client: Client, reached: Callable[[], bool], timed_out: Callable[[], TaskError]) -> None:
     """Read repeatedly with `reached` until it returns true.
 
     At the client's deadline, raise the error that `timed_out` returns.

@@ -12,7 +12,7 @@ from typing import Any, Callable
 from ..._base.errors import NotFound, TaskError, Timeout
 from ..._base.ovsdb.client import Client, Select, guard
 from ..._base.ovsdb.commit import commit
-from ..._base.ovsdb.poll import wait_until
+from ..._base.ovsdb.poll import poll
 from .interfaces import native
 
 _COLUMNS = {
@@ -156,4 +156,4 @@ def wait_applied(client: Client) -> None:
             column="cur_cfg",
         )
 
-    wait_until(client, lambda: client.select(select)[0][0]["cur_cfg"] >= wanted, timed_out)
+    poll(client, lambda: client.select(select)[0][0]["cur_cfg"] >= wanted, timed_out)

@@ -17,7 +17,7 @@ from ..._base.diagnostic import Diagnostic
 from ..._base.errors import InvalidValue, NotFound, TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
-from ..._base.ovsdb.poll import wait_until
+from ..._base.ovsdb.poll import poll
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_process
 from ..._ovn import mtu
@@ -99,7 +99,7 @@ def find_port(
         if not exists():  # outside of the wait, which would report a silent server as a missing port
             if not wait:
                 raise missing
-            wait_until(client, exists, lambda: missing)
+            poll(client, exists, lambda: missing)
         warnings = list(_other_holder(client, name, status.external_ids.get("system-id", "")))
     found[0].mtu = found[0].mtu or str(_tunnel_mtu(run, status))
     return found[0], warnings

@@ -13,7 +13,7 @@ from ..._base.diagnostic import Diagnostic
 from ..._base.errors import NotFound, TaskError, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
-from ..._base.ovsdb.poll import wait_until
+from ..._base.ovsdb.poll import poll
 from ..._base.program.run import Run
 from ..ovs import controller_status, interfaces, snapshot
 from . import link, resolver, vif_port
@@ -50,7 +50,7 @@ def _wait_installed(client: Client, vif: Vif, before: str | None) -> dict[str, s
             object=vif.name,
         )
 
-    wait_until(client, installed, timed_out)
+    poll(client, installed, timed_out)
     return keys
 
 

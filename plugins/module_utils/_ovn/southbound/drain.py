@@ -16,7 +16,7 @@ from typing import Any, NamedTuple, Optional
 from ..._base.errors import Conflict, NotFound, Timeout
 from ..._base.ovsdb.client import Client, Select, guard, logged, map_mutations
 from ..._base.ovsdb.commit import commit
-from ..._base.ovsdb.poll import wait_until
+from ..._base.ovsdb.poll import poll
 from ..._base.ovsdb.schema import Schema
 from ..command import nbctl, playbook
 from ..tables.columns import DRAIN_KEY
@@ -369,7 +369,7 @@ def _carriers(
         time.sleep(_RELEASE)
         return moved()
 
-    wait_until(southbound, stayed, lambda: _not_moved(placement))
+    poll(southbound, stayed, lambda: _not_moved(placement))
     return dict(sorted(placement.carriers.items()))
 
 

@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from ..._base.errors import NotFound, TaskError
+from ..._base.time_limit import WorkTooLong
 from ..._manage.effects.ineffective import effect_warnings
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
 from ..._manage.topology.history.record import LONGEST, Record
@@ -26,7 +27,6 @@ from ..._ovn.southbound.responsive import unresponsive_chassis, wait_for_others
 from ..._ovn.southbound.unconnected import unconnected
 from ..manage_document import allowed_interruptions, result_of
 from ..module import southbound
-from ..time_limit import WorkTooLong
 from ..warning_module import warn
 from .task import RepositoryTask
 

@@ -22,6 +22,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ..._base.errors import InvalidValue, TaskError
 from ..._base.ovsdb.client import Client
+from ..._base.time_limit import limit_work
 from ..._manage.network.allocation.allocate import AddressSpace, pinned_addresses
 from ..._manage.network.allocation.chassis import ChassisNetworks
 from ..._manage.network.apply import Guards
@@ -39,7 +40,6 @@ from ..manage_document import interruptions_of_network, journal_of_site, summari
 from ..manage_network import chassis_of_site
 from ..module import southbound_queries
 from ..sandbox_change import PlannedChange
-from ..time_limit import limit_work
 
 
 class RepositoryTask:

@@ -18,7 +18,7 @@ from ..._base.ovsdb.client import Select
 from ..._base.program.daemons import DaemonFailed, Daemons
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.tables.releases import parse_version, version_in
-from .site import QUIET, SandboxServer, wait_until
+from .site import QUIET, SandboxServer, wait_for_rows
 
 CHASSIS_PROGRAMS = ("ovs-vswitchd", "ovn-controller")
 _INTEGRATION = "br-int"
@@ -158,7 +158,7 @@ class SandboxChassis:
             closing(self._daemons.connect(self._switch, self._control)) as control,
             closing(self._server.client("Open_vSwitch")) as database,
         ):
-            wait_until(database, Select("Open_vSwitch", (), ("cur_cfg",)), [{"cur_cfg": 1}])
+            wait_for_rows(database, Select("Open_vSwitch", (), ("cur_cfg",)), [{"cur_cfg": 1}])
             # Without the integration bridge, ovn-controller would only try again after a second.
             self._controller = self._daemons.start(
                 self._folder, [self._programs["ovn-controller"], *QUIET, self._server.remote]

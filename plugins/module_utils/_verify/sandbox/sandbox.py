@@ -25,7 +25,7 @@ from .ip_stack import Host
 from .liveness import BACKENDS, ROUTES, Liveness, check_quickly, is_noticed
 from .paths import Choices, explore
 from .placement import Layout
-from .site import CompiledSite, wait_until
+from .site import CompiledSite, wait_for_rows
 from .wire import Wire
 
 _REGISTERED = Select("Chassis_Private", (), ("name",))
@@ -85,10 +85,10 @@ class Sandbox:
     def _wait(self) -> None:
         """Wait until all chassis and ports work."""
         with closing(self._site.client("OVN_Southbound")) as southbound:
-            wait_until(southbound, _REGISTERED, [{"name": name} for name in self._chassis])
+            wait_for_rows(southbound, _REGISTERED, [{"name": name} for name in self._chassis])
             self.settle()
             # Now each chassis has its ports. What other chassis and ovn-northd do when a port is up follows.
-            wait_until(southbound, _WAITING, [])
+            wait_for_rows(southbound, _WAITING, [])
             self.settle()
             bound, local = native_rows(southbound, _BOUND, _LOCAL)
         working = {row["logical_port"] for row in bound + local}

@@ -30,7 +30,7 @@ _SLOW = ("enable_chassis_nb_cfg_update", "northd-backoff-interval-ms")
 QUIET = ("-vsyslog:off", "-vfile:off", "-vconsole:warn")
 
 
-def wait_until(client: Client, select: Select, rows: list[dict[str, Any]]) -> None:
+def wait_for_rows(client: Client, select: Select, rows: list[dict[str, Any]]) -> None:
     """Wait until a select returns these rows (in wire format)."""
     left = {"timeout": int((client.deadline - time.monotonic()) * 1000)}
     client.transact([{**guard(select, rows), **left}])

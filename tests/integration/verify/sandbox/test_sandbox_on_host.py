@@ -18,7 +18,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import DaemonFailed, is_running
-from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.site import wait_until
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.site import wait_for_rows
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
@@ -120,7 +120,7 @@ def test_daemon_that_ends_stops_the_wait_for_a_database() -> None:
         )
         inner.start(inner.folder, ["sh", "-c", "sleep 0.3; echo out of memory"])
         with pytest.raises(DaemonFailed, match=r"^in the sandbox: sh has ended: out of memory$"):
-            wait_until(southbound, Select("Chassis", (), ("name",)), [{"name": "never"}])
+            wait_for_rows(southbound, Select("Chassis", (), ("name",)), [{"name": "never"}])
         assert daemons.left > 10
 
 

@@ -10,7 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Timeout
-from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.poll import wait_until
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.poll import poll
 
 
 def wait(*answers: bool) -> None:
@@ -22,7 +22,7 @@ def wait(*answers: bool) -> None:
             return answer
         raise Timeout("no response")
 
-    wait_until(SimpleNamespace(deadline=time.monotonic() + 60), reached, lambda: Timeout("the port is not installed"))
+    poll(SimpleNamespace(deadline=time.monotonic() + 60), reached, lambda: Timeout("the port is not installed"))
 
 
 def test_reached() -> None:
@@ -37,6 +37,4 @@ def test_deadline_passes_during_a_read(answers: tuple[bool, ...]) -> None:
 
 def test_deadline_passes_between_two_reads() -> None:
     with pytest.raises(Timeout, match="the port is not installed"):
-        wait_until(
-            SimpleNamespace(deadline=time.monotonic()), lambda: False, lambda: Timeout("the port is not installed")
-        )
+        poll(SimpleNamespace(deadline=time.monotonic()), lambda: False, lambda: Timeout("the port is not installed"))
