@@ -113,6 +113,7 @@ from typing import Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.time_limit import wait_until
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.change import find_leader, leave
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
     ClusterError,
@@ -169,9 +170,11 @@ def remove(module: AnsibleModule, db: Database) -> dict[str, Any]:
     run = module.run_command
     sid = params["sid"].lower() if params["sid"] else None
     began = time.monotonic()
-    deadline = began + params["timeout"]
-    removed = None
-    while True:
+    removed: dict[str, Any] | None = None
+    problem = ""
+
+    def attempt() -> dict[str, Any] | None:
+        nonlocal removed, problem
         status = member_status(run, db)
         server, refusal = find(db.name, status, removed["sid"] if removed else sid, params["address"])
         if refusal:
@@ -194,12 +197,13 @@ def remove(module: AnsibleModule, db: Database) -> dict[str, Any]:
                 why = str(unsettled)
         elif module.check_mode:
             return {"action": "none", "changed": False, "servers": list_servers(status)}
-        if time.monotonic() >= deadline:
-            raise ClusterError(
-                f"{db.name}: {server['sid']} at {server['address']} is still in the cluster after {params['timeout']} "
-                f"s. {why}"
-            )
-        time.sleep(PAUSE)
+        problem = f"{server['sid']} at {server['address']} is still in the cluster after {params['timeout']} s. {why}"
+        return None
+
+    outcome = wait_until(attempt, began + params["timeout"], PAUSE)
+    if outcome is None:
+        raise ClusterError(f"{db.name}: {problem}")
+    return outcome
 
 
 def assert_other(db: Database, server: Any) -> None:

@@ -99,6 +99,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.time_limit import wait_until
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import read_text
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import fetch
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
@@ -221,15 +222,16 @@ def convert(module: AnsibleModule, db: Database, file: str) -> dict[str, Any]:
 
 def wait_until_converted(module: AnsibleModule, db: Database, file: str, deadline: float) -> None:
     """Wait until this member has the new schema. A follower gets it shortly after the leader."""
-    while True:
-        found = compare_schema(module.run_command, db, file, module.params["timeout"])
-        if not found["needs_conversion"]:
-            return
-        if time.monotonic() >= deadline:
-            raise ClusterError(
-                f"{db.name}: the server accepted the conversion but still has the schema {found['version']}."
-            )
-        time.sleep(0.1)
+    found = wait_until(
+        lambda: compare_schema(module.run_command, db, file, module.params["timeout"]),
+        deadline,
+        0.1,
+        lambda found: not found["needs_conversion"],
+    )
+    if found["needs_conversion"]:
+        raise ClusterError(
+            f"{db.name}: the server accepted the conversion but still has the schema {found['version']}."
+        )
 
 
 def main() -> None:

@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
-import time
 from contextlib import suppress
 from typing import Callable
 
 from ..errors import TaskError, Timeout
+from ..time_limit import wait_until
 from .client import Client
 
 POLL = 0.02  # seconds between two reads
@@ -21,10 +21,6 @@ def poll(client: Client, reached: Callable[[], bool], timed_out: Callable[[], Ta
     At the client's deadline, raise the error that `timed_out` returns.
     """
     with suppress(Timeout):  # the deadline can pass during a read
-        while not reached():
-            if time.monotonic() + POLL > client.deadline:
-                break
-            time.sleep(POLL)
-        else:
+        if wait_until(reached, client.deadline - POLL, POLL):
             return
     raise timed_out()

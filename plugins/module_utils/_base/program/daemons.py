@@ -18,6 +18,7 @@ from typing import Any, Optional
 
 from ..errors import ConnectFailed, TaskError, Timeout
 from ..ovsdb.connection import Connection
+from ..time_limit import wait_until
 from ..untrusted_files import open_file, read_text
 from .shell import DaemonFailed, Shell
 
@@ -178,13 +179,19 @@ class Daemons:
 
     def connect(self, pid: int, path: str) -> Connection:
         """Return a connection to a program, as soon as it has created its socket."""
-        while True:
+
+        def attempt() -> Optional[Connection]:
             try:
                 return Connection(f"unix:{path}", self.deadline)
             except ConnectFailed as e:
-                if self.left < 0 or not is_running(pid):
+                if not is_running(pid):
                     raise self.failed(pid) from e
-                time.sleep(0.001)  # nothing else tells when a program has created its socket
+                return None
+
+        connection = wait_until(attempt, self.deadline, 0.001)
+        if connection is None:
+            raise self.failed(pid)
+        return connection
 
     def failed(self, pid: int) -> DaemonFailed:
         """Return the error for a program that has ended or does not respond."""

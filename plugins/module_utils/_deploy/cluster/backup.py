@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import gzip
 import hashlib
+import math
 import os
 import re
 import shutil
@@ -21,6 +22,7 @@ from typing import Optional
 
 from ..._base.disk import create_private, sync_directory
 from ..._base.program.run import Run
+from ..._base.time_limit import wait_until
 from ..._base.untrusted_files import open_file, read_text
 from .content import Content, open_backup, read_content
 from .member import ClusterError, Database, patient
@@ -79,12 +81,12 @@ def file_checksum(path: str) -> str:
 
 def store(made: str, checksum: str, db: Database, directory: str) -> str:
     """Give a complete backup and its checksum their final names. Other programs never see a part of them."""
-    while True:
-        name = f"{db.name}-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}.db.gz"
-        final = os.path.join(directory, name)
-        if not os.path.lexists(final):
-            break
-        time.sleep(0.1)
+
+    def path_for_now() -> str:
+        return os.path.join(directory, f"{db.name}-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}.db.gz")
+
+    final = wait_until(path_for_now, math.inf, 0.1, lambda path: not os.path.lexists(path))
+    name = os.path.basename(final)
     with create_private(f"{made}.sha256") as file:
         file.write(f"{checksum}  {name}\n".encode())
         file.flush()

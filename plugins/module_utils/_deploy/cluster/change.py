@@ -11,6 +11,7 @@ import time
 from typing import Any
 
 from ..._base.program.run import Run
+from ..._base.time_limit import wait_until
 from .member import ClusterError, Database, run_tool
 from .removal import refuse_to_leave
 from .server import member_status
@@ -62,12 +63,12 @@ def join(run: Run, db: Database, address: str, remotes: list[str], cid: str | No
 def leave(run: Run, db: Database, patience: int = _LEAVING, check_mode: bool = False) -> None:
     """Leave the cluster and wait until a majority has agreed. Fails if too few of the remaining servers are running."""
     deadline = time.monotonic() + min(patience, _SETTLING)
-    while True:
-        status = member_status(run, db)
-        refusal = refuse_to_leave(db.name, status)
-        if not refusal or len(status["servers"]) == 1 or time.monotonic() >= deadline:
-            break
-        time.sleep(0.2)
+
+    def is_decided(status: dict[str, Any]) -> bool:
+        return len(status["servers"]) == 1 or not refuse_to_leave(db.name, status)
+
+    status = wait_until(lambda: member_status(run, db), deadline, 0.2, is_decided)
+    refusal = refuse_to_leave(db.name, status)
     if refusal:
         raise ClusterError(refusal)
     if not check_mode:
@@ -84,14 +85,15 @@ def hand_over(run: Run, db: Database, patience: float) -> None:
     has the name of a test, but does the same as the server before each snapshot. If it has no effect, leaving only
     takes longer.
     """
-    deadline = time.monotonic() + patience
-    while time.monotonic() < deadline:
+
+    def follows_a_leader() -> bool:
         status = member_status(run, db)
         if status.get("role") == "leader":
             run(["ovs-appctl", "-T", "10", "-t", db.control, "cluster/failure-test", "transfer-leadership"])
-        elif status["quorate"]:
-            return
-        time.sleep(0.05)
+            return False
+        return bool(status["quorate"])
+
+    wait_until(follows_a_leader, time.monotonic() + patience, 0.05)
 
 
 def election_timer_steps(current: int, wanted: int) -> list[int]:
@@ -106,7 +108,7 @@ def election_timer_steps(current: int, wanted: int) -> list[int]:
 def set_election_timer(run: Run, db: Database, member: dict[str, Any], wanted: int, check_mode: bool) -> bool:
     """Set the election timer of the cluster. Only the leader can do this; on other members nothing happens."""
     status = member["status"]
-    if not status or status.get("role") != "leader" or not status["quorate"]:
+    if not status or not _leads(status):
         return False
     if check_mode:
         return bool(election_timer_steps(status["election_timer"], wanted))
@@ -118,39 +120,44 @@ def reach_election_timer(run: Run, db: Database, wanted: int, patience: float, c
 
     The leader makes the steps, and the other members wait. The leader may change between two steps.
     """
+    if check_mode:
+        status = member_status(run, db)
+        return election_timer_steps(status["election_timer"], wanted) if _leads(status) else []
     deadline = time.monotonic() + patience
     made: list[int] = []
-    while True:
+
+    def is_reached(status: dict[str, Any]) -> bool:
+        return not election_timer_steps(status["election_timer"], wanted)
+
+    def read_and_step() -> dict[str, Any]:
         status = member_status(run, db)
         steps = election_timer_steps(status["election_timer"], wanted)
-        is_leader = status.get("role") == "leader" and status["quorate"]
-        if check_mode:
-            return steps if is_leader else []
-        if not steps:
-            return made
-        if time.monotonic() >= deadline:
-            raise ClusterError(
-                f"{db.name}: the election timer is still {status['election_timer']} ms instead of {wanted} ms after "
-                f"{patience:g} s. {find_leader(status)}"
-            )
         # The next step must wait until the cluster has agreed on this one.
-        if is_leader and status["election_timer_next"] is None:
-            command = [
-                "ovs-appctl",
-                "-T",
-                "10",
-                "-t",
-                db.control,
-                "cluster/change-election-timer",
-                db.name,
-                str(steps[0]),
-            ]
-            code, out, error = run(command)
-            if code == 0:
-                made.append(steps[0])
-            elif member_status(run, db).get("role") == "leader":
-                raise ClusterError(f"'{' '.join(command)}' failed: {(error or out).strip()}")
-        time.sleep(0.1)
+        is_ready = _leads(status) and status["election_timer_next"] is None
+        if steps and is_ready and time.monotonic() < deadline and _change_election_timer(run, db, steps[0]):
+            made.append(steps[0])
+        return status
+
+    status = wait_until(read_and_step, deadline, 0.1, is_reached)
+    if not is_reached(status):
+        raise ClusterError(
+            f"{db.name}: the election timer is still {status['election_timer']} ms instead of {wanted} ms after "
+            f"{patience:g} s. {find_leader(status)}"
+        )
+    return made
+
+
+def _leads(status: dict[str, Any]) -> bool:
+    return bool(status.get("role") == "leader" and status["quorate"])
+
+
+def _change_election_timer(run: Run, db: Database, value: int) -> bool:
+    """Propose a new value. Return false if this member has lost the leadership."""
+    command = ["ovs-appctl", "-T", "10", "-t", db.control, "cluster/change-election-timer", db.name, str(value)]
+    code, out, error = run(command)
+    if code and member_status(run, db).get("role") == "leader":
+        raise ClusterError(f"'{' '.join(command)}' failed: {(error or out).strip()}")
+    return code == 0
 
 
 def find_leader(status: dict[str, Any]) -> str:

@@ -15,6 +15,7 @@ from typing import Any, Optional
 from ..._base.addresses import canonical_remote
 from ..._base.errors import TaskError
 from ..._base.program.run import Run, run_checked
+from ..._base.time_limit import wait_until
 from ..._base.untrusted_files import read_process, read_text
 from .status import gave_up, parse_status, parse_sync
 
@@ -236,11 +237,7 @@ def settle(run: Run, db: Database, servers: int, timeout: float) -> dict[str, An
     If `servers` is 0, a running server is enough. Returns the state of the member.
     """
     deadline = time.monotonic() + timeout
-    while True:
-        member = observe(run, db)
-        if _is_settled(member, servers) or time.monotonic() >= deadline:
-            return member
-        time.sleep(0.5)
+    return wait_until(lambda: observe(run, db), deadline, 0.5, lambda member: _is_settled(member, servers))
 
 
 def _is_settled(member: dict[str, Any], servers: int) -> bool:

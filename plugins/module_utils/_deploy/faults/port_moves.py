@@ -13,6 +13,7 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta, timezone
 from typing import IO, NamedTuple
 
+from ..._base.time_limit import wait_until
 from ..._base.untrusted_files import open_file
 from ..._ovn.fault import Code, Fault, Stops
 from ..ovs.finding import Results
@@ -87,11 +88,11 @@ def check(local: Mapping[str, bool]) -> Results:
 
 def _wait_for_claims(log: IO[bytes], suspects: set[PortMove]) -> set[PortMove]:
     """Follow the log, and return the moves that happen again."""
-    deadline = time.monotonic() + _NEXT
     new_lines = ""
-    repeated: set[PortMove] = set()
-    while repeated != suspects and time.monotonic() < deadline:
-        time.sleep(0.1)  # a log has no event to wait for
+
+    def read_repeated() -> set[PortMove]:
+        nonlocal new_lines
         new_lines += log.read(_TAIL).decode(errors="replace")
-        repeated = suspects.intersection(claims(new_lines, datetime.now(timezone.utc)))
-    return repeated
+        return suspects.intersection(claims(new_lines, datetime.now(timezone.utc)))
+
+    return wait_until(read_repeated, time.monotonic() + _NEXT, 0.1, lambda repeated: repeated == suspects)

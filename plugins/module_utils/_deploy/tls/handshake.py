@@ -12,10 +12,12 @@ import socket
 import ssl
 import time
 from collections.abc import Iterable
+from functools import partial
 
 from ..._base.errors import NameNotResolved
 from ..._base.ovsdb.remotes import Server, servers_of
 from ..._base.ovsdb.resolver import host_and_port, host_name_in
+from ..._base.time_limit import wait_until
 from .files import Files, certificates, fingerprint
 
 # A server refuses a certificate only after the handshake, so its first reply shows that it accepted the certificate.
@@ -76,11 +78,10 @@ def check_own(files: Files, endpoints: Iterable[str], timeout: int) -> list[str]
     found = []
     for endpoint in endpoints:
         deadline = time.monotonic() + timeout
-        while problem := _differs(files, endpoint, wanted, timeout):
-            if time.monotonic() >= deadline:
-                found.append(problem)
-                break
-            time.sleep(PAUSE)
+        compare = partial(_differs, files, endpoint, wanted, timeout)
+        problem = wait_until(compare, deadline, PAUSE, lambda problem: problem is None)
+        if problem:
+            found.append(problem)
     return found
 
 

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from ..._base.diagnostic import condensed
 from ..._base.ovsdb.client import Client, Select
+from ..._base.time_limit import wait_until
 from ..._manage.address_conflicts.check import all_contradictions
 from ..._manage.any_table.query import query
 from ..._ovn.crowded_uplinks import crowded_uplinks
@@ -31,11 +32,11 @@ _CATCH_UP = 10  # seconds in which a chassis must install a change
 
 
 def _chassis(_northbound: Client, southbound: Client) -> Result:
-    deadline = time.monotonic() + _CATCH_UP
-    result = chassis_info(southbound)
-    while any(chassis["late"] for chassis in result["chassis"]) and time.monotonic() < deadline:
-        time.sleep(1)  # the server cannot wait for a condition on all rows of Chassis_Private
-        result = chassis_info(southbound)
+    def is_up_to_date(result: Result) -> bool:
+        return not any(chassis["late"] for chassis in result["chassis"])
+
+    # the server cannot wait for a condition on all rows of Chassis_Private
+    result = wait_until(lambda: chassis_info(southbound), time.monotonic() + _CATCH_UP, 1, is_up_to_date)
     return {**result, "single_gateways": [single._asdict() for single in single_gateways(southbound)]}
 
 

@@ -12,7 +12,6 @@ flow. So a row that no flow names only gets a warning if the Northbound shows th
 
 from __future__ import annotations
 
-import time
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import closing, suppress
@@ -25,6 +24,7 @@ from ..._base.ovsdb.client import MANY, Client, Select
 from ..._base.ovsdb.commit import Done
 from ..._base.ovsdb.view import Row as ViewRow
 from ..._base.ovsdb.view import View
+from ..._base.time_limit import wait_until
 from ..._ovn.nat_ports import ROUTER_COLUMNS, gateway_ports, port_with_network_of
 from ..._ovn.relations import bound_chassis, has_dynamic_addresses, is_gateway_port
 from ..._ovn.southbound.learned_routes import cannot_learn
@@ -154,8 +154,8 @@ def _without_effect(
         return []
     warnings: list[Diagnostic] = []
     with suppress(TaskError), closing(southbound()) as sb:
-        while native_rows(sb, GLOBAL)[0][0]["nb_cfg"] < target and time.monotonic() < sb.deadline:
-            time.sleep(PAUSE)  # this member of the cluster is behind the one that ovn-northd writes to
+        # this member of the cluster can be behind the one that ovn-northd writes to
+        wait_until(lambda: native_rows(sb, GLOBAL)[0][0]["nb_cfg"] >= target, sb.deadline, PAUSE)
         for table in TABLES:
             warnings += _without_flows(client, sb, table, rows.get(table, ()), reported_next_hops)
         warnings += _unassigned(client, southbound, rows.get(PORTS, ()))

@@ -18,6 +18,7 @@ from ..._base.diagnostic import Diagnostic
 from ..._base.errors import TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.text import few
+from ..._base.time_limit import wait_until
 from ..._ovn.southbound.read import Row, native_rows, rows_of, where
 from ..._ovn.southbound.unchecked_backends import OFFLINE, backends_start_offline, wait_for_statuses
 from ..._ovn.tables.releases import older
@@ -106,9 +107,8 @@ def _wait(northbound: Client, southbound: Callable[[], Client], ports: set[str])
         offline = _offline_backends(client, ports)
         patience = max((backend.patience for backend in offline), default=0)
         end = min(time.monotonic() + patience, northbound.deadline - _RESERVE)
-        while offline and time.monotonic() < end:
-            time.sleep(_PAUSE)
-            offline = _offline_backends(client, ports)
+        if offline and time.monotonic() < end:
+            offline = wait_until(lambda: _offline_backends(client, ports), end, _PAUSE, lambda offline: not offline)
     wait_for_statuses(northbound, "hv", southbound)
     return offline
 

@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterable
 from typing import NamedTuple, Optional
 
 from ..._base.ovsdb.client import Client, Select
+from ..._base.time_limit import wait_until
 from .read import all_rows, by_uuid, rows_of, where
 
 RECOMPUTE = "on the host of the active ovn-northd, run ovn-appctl -t ovn-northd inc-engine/recompute"
@@ -34,9 +35,14 @@ def lost_port_groups(northbound: Client, southbound: Client, uuids: Optional[Col
     """Return the names of the lost groups, among those with these uuids or among all."""
     deadline = min(time.monotonic() + _CATCH_UP, southbound.deadline - 2 * _PAUSE)
     missing = _missing_members(northbound, southbound, uuids)
-    while missing and time.monotonic() < deadline:
-        time.sleep(_PAUSE)  # without nb_cfg, which only a write can raise, nothing tells when ovn-northd has caught up
-        missing &= _missing_members(northbound, southbound, uuids)
+
+    def has_caught_up() -> bool:
+        missing.intersection_update(_missing_members(northbound, southbound, uuids))
+        return not missing
+
+    # without nb_cfg, which only a write can raise, nothing tells when ovn-northd has caught up
+    if missing and time.monotonic() < deadline:
+        wait_until(has_caught_up, deadline, _PAUSE)
     return sorted({member.group for member in missing})
 
 

@@ -15,6 +15,7 @@ from contextlib import closing, suppress
 from ..._base.errors import ConnectFailed, InvalidValue, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.text import few
+from ..._base.time_limit import wait_until
 from .wait import LISTED, WHAT, late_chassis, synchronise, wait_for
 
 _PAUSE = 0.2  # seconds between two reads
@@ -45,15 +46,19 @@ def wait_for_others(northbound: Client, southbound: Callable[[], Client], level:
         return synchronise(northbound, level, southbound)
 
     target = synchronise(northbound, "sb", southbound)
-    while late := _behind(southbound, target).difference(ignored):
-        if time.monotonic() > northbound.deadline:
-            raise Timeout(
-                f"{WHAT['hv_cfg']} in time: {few(sorted(late), LISTED)}",
-                option="wait",
-                remedy="check ovn-controller there",
-                column="hv_cfg",
-            )
-        time.sleep(_PAUSE)  # hv_cfg stands still while any chassis is down, so the Northbound cannot wait for us
+
+    def read_late() -> set[str]:
+        return _behind(southbound, target).difference(ignored)
+
+    # hv_cfg stands still while any chassis is down, so the Northbound cannot wait for us
+    late = wait_until(read_late, northbound.deadline, _PAUSE, lambda late: not late)
+    if late:
+        raise Timeout(
+            f"{WHAT['hv_cfg']} in time: {few(sorted(late), LISTED)}",
+            option="wait",
+            remedy="check ovn-controller there",
+            column="hv_cfg",
+        )
     return target
 
 

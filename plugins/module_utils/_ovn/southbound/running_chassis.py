@@ -13,6 +13,7 @@ from collections.abc import Collection
 
 from ..._base.errors import Timeout
 from ..._base.ovsdb.client import Client, Select
+from ..._base.time_limit import wait_until
 from .read import GLOBAL, PRIVATE, Progress, chassis_report, native_rows
 from .wait import increment, incremented
 
@@ -34,24 +35,29 @@ def running_chassis(northbound: Client, southbound: Client, names: Collection[st
     if contact and names:
         target = incremented(northbound, northbound.transact(increment(northbound, "hv")))
     end = time.monotonic() + (southbound.deadline - time.monotonic()) * WAIT_SHARE
-    while True:
+    running: set[str] = set()
+    has_target = False  # whether the number has reached the Southbound
+
+    def all_run() -> bool:
+        nonlocal target, running, has_target
         global_rows, private, chassis = native_rows(
             southbound, GLOBAL, PRIVATE, Select("Chassis", (), ("_uuid", "name"))
         )
         progress = Progress.of(global_rows, private)
         registered = {row["name"]: row["_uuid"] for row in chassis if row["name"] in names}
         if not chassis_report(global_rows):
-            return set(registered)
+            running = set(registered)
+            return True
         if target is None:
             target = progress.nb_cfg
+        has_target = progress.nb_cfg >= target
         up_to_date = {uuid for uuid, row in progress.reported.items() if row["nb_cfg"] >= target}
         running = {name for name, uuid in registered.items() if uuid in up_to_date}
-        late = time.monotonic() > end
-        if len(running) == len(registered) or (late and progress.nb_cfg >= target):
-            return running
-        if late:
-            raise Timeout(
-                "cannot tell which chassis are running, since ovn-northd did not update the Southbound in time",
-                remedy="check that one is active",
-            )
-        time.sleep(POLL)
+        return len(running) == len(registered)
+
+    if wait_until(all_run, end, POLL) or has_target:
+        return running
+    raise Timeout(
+        "cannot tell which chassis are running, since ovn-northd did not update the Southbound in time",
+        remedy="check that one is active",
+    )

@@ -14,6 +14,7 @@ from typing import Any, Callable, NamedTuple
 from ..._base.errors import ConnectFailed, GuardFailed, InvalidValue, NotFound, SchemaMismatch, TaskError, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.text import few
+from ..._base.time_limit import wait_until
 from ..tables.releases import needs, older
 from .read import GLOBAL, native_rows
 
@@ -180,12 +181,15 @@ def _is_written(southbound: Callable[[], Client], target: int) -> bool:
     :return: also true if the Southbound is unreachable.
     """
     written = True
+
+    def has_target(client: Client) -> bool:
+        nonlocal written
+        written = native_rows(client, GLOBAL)[0][0]["nb_cfg"] >= target
+        return bool(written)
+
+    # this member of the cluster can be behind the one that ovn-northd writes to
     with suppress(TaskError), closing(southbound()) as client:
-        while time.monotonic() < client.deadline:
-            written = native_rows(client, GLOBAL)[0][0]["nb_cfg"] >= target
-            if written:
-                break
-            time.sleep(PAUSE)  # this member of the cluster can be behind the one that ovn-northd writes to
+        wait_until(lambda: has_target(client), client.deadline, PAUSE)
     return written
 
 

@@ -22,6 +22,7 @@ from ..._base.errors import Conflict, InvalidValue, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.program.daemons import Daemons, is_running
 from ..._base.program.run import Run
+from ..._base.time_limit import wait_until
 from ..._base.untrusted_files import read_text
 from ..._ovn.southbound.scratch import SCRATCH_MARK
 from ..._ovn.southbound.wait import synchronise
@@ -111,10 +112,12 @@ class ScratchSite:
         for pid in processes:
             with suppress(ProcessLookupError):
                 os.killpg(os.getpgid(pid), signal.SIGKILL)
-        while any(map(is_running, processes)) or self._processes():
-            if time.monotonic() > self._deadline:
-                raise Timeout(f"the daemons in {self._path} do not end", remedy="run the role again")
-            time.sleep(0.01)
+
+        def have_ended() -> bool:
+            return not any(map(is_running, processes)) and not self._processes()
+
+        if not wait_until(have_ended, self._deadline, 0.01):
+            raise Timeout(f"the daemons in {self._path} do not end", remedy="run the role again")
 
     def _serve(self, daemons: Daemons, database: Database, programs: Mapping[str, str], schema: str) -> None:
         file = self._path / f"{database.stem}.db"
