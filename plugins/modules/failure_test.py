@@ -194,6 +194,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
+from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import refuse_repeated_keys
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import NB_SPEC, SANDBOX_SPEC, SB_SPEC, start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 from ansible_collections.northbound.ovn.plugins.module_utils._task.proposed_network import copy_with_changes
@@ -229,6 +230,7 @@ DATABASES = 60  # seconds in which the databases of a site must answer
 def main() -> None:
     """Run the module."""
     module = start({**SB_SPEC, **SANDBOX_SPEC, **SPEC})
+    refuse_repeated_keys(module)
     params = module.params
 
     def work() -> dict[str, Any]:

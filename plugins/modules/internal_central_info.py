@@ -113,7 +113,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.run import Run
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import backup_files
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.listeners import is_foreign
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import database, observe
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import database
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member_state import observe
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare import central, host
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.compare.roles import ROLES_SPEC, RoleComparison
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.difference import (

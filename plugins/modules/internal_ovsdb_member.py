@@ -114,8 +114,8 @@ from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
     ClusterError,
     database,
-    observe,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member_state import observe
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.membership import keep, prepare, retire
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.replacement import discard, replace
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server import SERVER_SPEC

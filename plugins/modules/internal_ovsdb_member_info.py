@@ -94,8 +94,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.mem
     DATABASES,
     database,
     file_state,
-    settle,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member_state import settle
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.unit import tls_problem
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 

@@ -397,6 +397,7 @@ quick_start()
 import gc
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import KEYS
+from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import refuse_repeated_keys
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage_network import manage_network
 from ansible_collections.northbound.ovn.plugins.module_utils._task.match_options import REFUSE_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
@@ -428,6 +429,7 @@ def main() -> None:
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
         }
     )
+    refuse_repeated_keys(module)
     guarded(module, lambda: manage_network(module))
 
 

@@ -119,8 +119,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.mem
     ClusterError,
     Database,
     database,
-    observe,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member_state import observe
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.removal import (
     Unsettled,
     find,

@@ -432,6 +432,7 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few_lines, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._base.untrusted_files import write_file
+from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import refuse_repeated_keys
 from ansible_collections.northbound.ovn.plugins.module_utils._task.expectations import (
     EXPECTATIONS_SPEC,
     spell_out,
@@ -470,6 +471,7 @@ def failure_message(params: dict[str, Any], checks: list[dict[str, Any]], failur
 def main() -> None:
     """Run the module."""
     module = start(EXPECTATIONS_SPEC, spell_out=spell_out, required_by={"with_earlier": ("with",)})
+    refuse_repeated_keys(module)
     params = module.params
 
     def work() -> dict[str, Any]:

@@ -273,6 +273,7 @@ quick_start()
 
 import gc
 
+from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import refuse_repeated_keys
 from ansible_collections.northbound.ovn.plugins.module_utils._task.manage_document import manage_document
 from ansible_collections.northbound.ovn.plugins.module_utils._task.match_options import MATCH_SPEC, REFUSE_SPEC
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
@@ -309,6 +310,7 @@ def main() -> None:
         ],
         required_by={"repository": ("owner",)},
     )
+    refuse_repeated_keys(module)
     guarded(module, lambda: manage_document(module))
 
 

@@ -271,7 +271,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic im
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 from ansible_collections.northbound.ovn.plugins.module_utils._task.compare_sandboxes import compare_sandboxes
-from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import read
+from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import read, refuse_repeated_keys
 from ansible_collections.northbound.ovn.plugins.module_utils._task.match_options import MATCH_SPEC, checked_matches
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     NB_SPEC,
@@ -320,6 +320,7 @@ def main() -> None:
         required_one_of=[("document", "src")],
         required_if=[("prune", True, ("owner",))],
     )
+    refuse_repeated_keys(module)
     params = module.params
     deadline = time.monotonic() + params["timeout"]
 

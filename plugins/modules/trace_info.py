@@ -380,6 +380,7 @@ from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._task.answer import ANSWER_SPEC, answer
+from ansible_collections.northbound.ovn.plugins.module_utils._task.document_file import refuse_repeated_keys
 from ansible_collections.northbound.ovn.plugins.module_utils._task.lazy_sandbox import copy_as_proposed
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
@@ -440,6 +441,7 @@ def obstacle(params: dict[str, Any]) -> Optional[InvalidValue]:
 def main() -> None:
     """Run the module."""
     module = start({**ANSWER_SPEC, **PACKET, **CHOICES})
+    refuse_repeated_keys(module)
     params = module.params
     request = Request(params["from"], **{name: params[name] for name in PACKET if name != "from"})
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read a document from a file on the host that runs a module.
+"""Read a document from a file on the host that runs a module, and check one that is given as text.
 
 Private to the northbound.ovn collection.
 """
@@ -45,3 +45,15 @@ def read(module: AnsibleModule, path: str, option: str = "src") -> Any:
     if not HAS_YAML:
         module.fail_json(msg=missing_required_lib("PyYAML"))
     return parsed_yaml(text, f"{option}: {path}")
+
+
+def refuse_repeated_keys(module: AnsibleModule) -> None:
+    """Fail if a document was given as JSON text, and its conversion has lost a value. Call this after `start`."""
+    for name, text in module.document_texts.items():
+        try:
+            json_load(text)
+        except RepeatedKey as e:
+            error = InvalidValue(str(e), option=name)
+            module.fail_json(msg=error.message, failure=error.failure())
+        except (ValueError, RecursionError):
+            pass  # another form that ansible-core accepts, such as key=value

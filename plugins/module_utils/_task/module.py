@@ -19,7 +19,6 @@ from ansible.module_utils.basic import AnsibleModule, env_fallback, missing_requ
 from .._base.errors import InvalidValue
 from .._base.ovsdb.client import Client
 from .._base.ovsdb.connection import Tls
-from .._base.repeated_keys import RepeatedKey, json_load
 from .._base.time_limit import limit_work
 from .key_options import KeyPathModule
 from .outcome import missing_library
@@ -209,17 +208,6 @@ class _Module(WarningModule, KeyPathModule):
         self.is_accepted = acceptance.covers
         self.diagnostics += acceptance.warnings
 
-    def refuse_repeated_keys(self) -> None:
-        """Fail if the conversion of a document has lost a value."""
-        for name, text in self.document_texts.items():
-            try:
-                json_load(text)
-            except RepeatedKey as e:
-                error = InvalidValue(str(e), option=name)
-                self.fail_json(msg=error.message, failure=error.failure())
-            except (ValueError, RecursionError):
-                pass  # another form that ansible-core accepts, such as key=value
-
 
 def start(
     argument_spec: dict[str, Any],
@@ -236,7 +224,6 @@ def start(
     except (TypeError, OverflowError) as e:
         _fail_for_wrong_type(argument_spec, e)
         raise
-    module.refuse_repeated_keys()
     module.read_accepted_warnings()
     if argument_spec.get("timeout") is TLS_SPEC["timeout"]:
         limit_work(module.params["timeout"])

@@ -12,7 +12,7 @@ from typing import Any, Optional
 
 from ..._base.program.run import Run
 from .member import DATABASES, ClusterError, Database, patient, run_tool
-from .status import parse_status
+from .status import parse_status, parse_sync
 
 # The options that all modules for database servers have.
 SERVER_SPEC: dict[str, Any] = {
@@ -74,6 +74,11 @@ def member_status(run: Run, db: Database) -> dict[str, Any]:
     raise ClusterError(
         f"{db.name}: the server on this host does not respond at {db.control}: {_last(error)}. Start it first."
     )
+
+
+def replication(run: Run, db: Database) -> str:
+    """Whether the server of a standalone database is active or a backup."""
+    return parse_sync(run_tool(run, ["ovs-appctl", "-T", "10", "-t", db.control, "ovsdb-server/sync-status"]))
 
 
 def compare_schema(run: Run, db: Database, file: Optional[str], timeout: int) -> dict[str, Any]:

@@ -20,7 +20,6 @@ from .member import (
     Database,
     database,
     file_state,
-    replication,
 )
 from .problems import (
     member_differences,
@@ -31,6 +30,7 @@ from .server import (
     ask_server,
     compare_schema,
     member_status,
+    replication,
     served_schema,
 )
 from .status import gave_up, ghosts, parse_status

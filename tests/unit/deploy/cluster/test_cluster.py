@@ -20,9 +20,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.lis
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member import (
     ClusterError,
     database,
-    observe,
     patient,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.member_state import observe
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.problems import inventory_problems
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import parse_status
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.databases import (

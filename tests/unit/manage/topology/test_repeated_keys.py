@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -15,6 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.repeated_keys
     json_load,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.yaml import yaml_load
+from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 TWICE = '{"logical_switches": [{"name": "a"}],\n "logical_switches": [{"name": "b"}]}'
@@ -84,14 +86,29 @@ def test_joined_json_files(directory: Path) -> None:
     assert result["msg"].endswith("line 2, column 1")
 
 
-@pytest.mark.parametrize(
-    ("module", "option", "others"),
-    [
-        ("topology", "document", {}),
-        ("topology_preview", "document", {}),
-        ("reachability", "with", {"expectations": []}),
-    ],
-)
+DOCUMENT_OPTIONS: list[tuple[str, str, dict[str, Any]]] = [
+    ("topology", "document", {}),
+    ("network", "document", {"name": "shop"}),
+    ("topology_preview", "document", {}),
+    ("topology_preview", "base_document", {"document": {}}),
+    ("reachability", "with", {"expectations": []}),
+    ("trace_info", "with", {"from": "web-1", "to": "db-1"}),
+    ("failure_test", "document", {}),
+]
+
+
+def test_all_modules_with_a_document_are_tested() -> None:
+    """Each of them must call `refuse_repeated_keys` itself."""
+    option_or_fragment = re.compile(r"^  (document:|with:|- northbound.ovn._connection.sandbox$)", re.MULTILINE)
+    modules = set()
+    for path in (ROOT / "plugins/modules").glob("[a-z]*.py"):
+        documentation = path.read_text().partition("\nEXAMPLES = ")[0]
+        if option_or_fragment.search(documentation):
+            modules.add(path.stem)
+    assert modules == {module for module, _option, _others in DOCUMENT_OPTIONS}
+
+
+@pytest.mark.parametrize(("module", "option", "others"), DOCUMENT_OPTIONS)
 def test_json_text_with_a_repeated_key(directory: Path, module: str, option: str, others: dict[str, Any]) -> None:
     result = run_module(module, {"remotes": [f"unix:{directory}/none"], option: TWICE, **others}, fails="invalid_value")
     assert result["msg"].startswith(f'{option}: the key "logical_switches" is written twice, in lines 1 and 2')

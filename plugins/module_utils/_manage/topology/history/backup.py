@@ -8,7 +8,9 @@ It is a document with which `exact` restores the owner's rows, and the values th
 
 from __future__ import annotations
 
-from collections.abc import Container
+import hashlib
+import json
+from collections.abc import Container, Iterator
 from typing import Any, Optional
 
 from ...._base.ovsdb.changes import uuids_in
@@ -18,13 +20,12 @@ from ...._ovn.tables.declare import Column
 from ...rows.desired import Desired, declared
 from ..document.diff import RowChange
 from ..document.kinds import Branch, Kind
-from ..document.nodes import BACKUP, walk
+from ..document.nodes import BACKUP, Node, walk
 from ..export.document import Document, Export, Values
 from ..ownership.claims import Claims, is_key_of_others, listed
 from ..ownership.footprint import footprint_of
 from ..planner.owned_rows import changed_nodes
 from ..planner.plan import TreePlan
-from .manual_edits import wanted_rows
 
 
 def backup(client: Client, plan: TreePlan) -> Document:
@@ -42,7 +43,7 @@ def backup(client: Client, plan: TreePlan) -> Document:
         "borrowed": sorted(export.borrowed),
         "unset": _unset_columns(plan, export.borrowed),
         "footprint": footprint_of(plan.changes)._asdict(),
-        "wanted": wanted_rows(plan),
+        "wanted": [row_hash(node) for node in written_rows(plan)],
     }
     return {BACKUP: about, **export.document()}
 
@@ -231,3 +232,16 @@ def _differs(column: Column, change: RowChange) -> bool:
 
 def _without(keys: dict[str, Any], omitted: set[str]) -> dict[str, Any]:
     return {key: value for key, value in keys.items() if key not in omitted}
+
+
+def written_rows(plan: TreePlan) -> Iterator[Node]:
+    """Yield the rows that the document contains."""
+    for root in plan.nodes:
+        yield from (node for node in root.walk() if node.written)
+
+
+def row_hash(node: Node) -> str:
+    """Return a hash of a row as the document wants it."""
+    written = node.written.columns if node.written else {}
+    text = json.dumps([node.where, written], sort_keys=True, default=str)
+    return hashlib.sha256(text.encode()).hexdigest()[:12]

@@ -9,26 +9,20 @@ the row differs, somebody has edited it in between. Pure.
 
 from __future__ import annotations
 
-import hashlib
-import json
 from collections.abc import Container, Iterator
 
 from ..document.diff import RowChange
 from ..document.nodes import Node
 from ..planner.plan import TreePlan
-
-
-def wanted_rows(plan: TreePlan) -> list[str]:
-    """Return a hash of each row of the document."""
-    return [_hash(node) for node in _rows(plan)]
+from .backup import row_hash, written_rows
 
 
 def undone_edits(plan: TreePlan, wanted_before: Container[str]) -> Iterator[str]:
     """Name the changes of rows that the document has not changed."""
     changes = {change.where: change for change in plan.changes if change.after is not None}
-    for node in _rows(plan):
+    for node in written_rows(plan):
         change = changes.get(node.where)
-        if change is None or _hash(node) not in wanted_before:
+        if change is None or row_hash(node) not in wanted_before:
             continue
         row = f"{change.entity.table} {node.label}"
         if change.before is not None:
@@ -43,14 +37,3 @@ def _own_columns(node: Node, change: RowChange) -> list[str]:
     written = node.written.columns if node.written else {}
     references = {column.name for _option, column in node.kind.references}
     return sorted(column for column in change.after or () if column in written or column not in references)
-
-
-def _rows(plan: TreePlan) -> Iterator[Node]:
-    for root in plan.nodes:
-        yield from (node for node in root.walk() if node.written)
-
-
-def _hash(node: Node) -> str:
-    written = node.written.columns if node.written else {}
-    text = json.dumps([node.where, written], sort_keys=True, default=str)
-    return hashlib.sha256(text.encode()).hexdigest()[:12]
