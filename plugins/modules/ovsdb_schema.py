@@ -109,14 +109,13 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.mem
     patient,
     run_tool,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.rehearsal import rehearse
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.rehearsal import is_downgrade, rehearse
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.server import (
     SERVER_SPEC,
     ask_server,
     compare_schema,
     served_schema,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import parse_version
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
@@ -193,7 +192,7 @@ def compare(module: AnsibleModule, db: Database, file: str) -> dict[str, Any]:
         "before": {"schema": version},
         "after": {"schema": wanted if found["needs_conversion"] else version},
     }
-    if found["needs_conversion"] and parse_version(wanted) < parse_version(version) and not params["downgrade"]:
+    if found["needs_conversion"] and is_downgrade(version, wanted) and not params["downgrade"]:
         raise ClusterError(
             f"{db.name}: the schema {wanted} in {file} is older than the schema {version} of the database."
             f" The conversion would lose {', '.join(lost) or 'no data'}. To convert anyway, set 'downgrade'."

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Try a schema conversion on a copy of the database, with a temporary server."""
+"""Check a schema conversion beforehand: its direction, and its result on a copy with a temporary server."""
 
 from __future__ import annotations
 
@@ -12,7 +12,13 @@ import signal
 
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text
+from ..._ovn.tables.releases import parse_version
 from .member import run_tool
+
+
+def is_downgrade(version: str, wanted: str) -> bool:
+    """Whether the wanted schema is older than that of the database."""
+    return parse_version(wanted) < parse_version(version)
 
 
 def rehearse(run: Run, program: str, directory: str, database: str, schema: str, timeout: int) -> None:
