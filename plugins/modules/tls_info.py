@@ -149,7 +149,7 @@ authorities:
 next:
   description:
     - The same values for the new files that the C(northbound.ovn.rotate_certificates) playbook would activate. New
-      files are beside the current ones and have the suffix C(.new). C(null) if there are none.
+      files are beside the current ones, with the suffix C(.new). C(null) if there are none.
     - RV(next.accepts_current) tells whether the new CA certificates accept the certificate that is about to be
       replaced.
   returned: success
