@@ -64,7 +64,7 @@
   ansible.builtin.shell:
     cmd: |
       set -e
-      [ ! -e /run/netns/world ] || ip netns exec world ping -n -c 1 -W 5 192.0.2.1
+      [ ! -e /run/netns/world ] || ip netns exec world ping -n -c 1 -w 300 192.0.2.1
       [ ! -e /run/netns/stranger ] || ip -n stranger route replace default via 10.4.0.1
       systemctl stop lab-hear 2>/dev/null || true
       rm -f /tmp/lab-heard
@@ -110,6 +110,7 @@
       - {from: *all, to: {addresses: [192.0.2.100]}, protocol: tcp, destination_ports: [80], expect: allow}
       - {from: *all, to: {addresses: [192.0.2.100]}, expect: allow}
       - {from: *web, to: {addresses: [10.1.0.1, 10.2.0.1]}, expect: allow}
+      - {from: {ports: [stranger]}, to: {addresses: [10.4.0.1]}, expect: allow}
       - {from: {ports: [stranger]}, to: {addresses: [10.1.0.11, 10.1.0.12, 10.2.0.11, 192.0.2.100]}, protocol: tcp, destination_ports: [80], expect: deny}
       - {from: &world {ports: [public-world]}, source: 192.0.2.100, source_mac: &mac "02:00:00:00:03:64", to: &public {addresses: [192.0.2.20]}, expect: allow}
       - {from: *world, source: 192.0.2.100, source_mac: *mac, to: *public, protocol: tcp, destination_ports: [5432], expect: deny}
@@ -121,7 +122,7 @@
     src: "{{ lab_ephemeral }}/OVN_Northbound.db.gz"
     placement: "{{ lab_ephemeral }}/OVN_Southbound.db.gz"
     answer_by: packets
-    timeout: 120
+    timeout: 600
     expectations: *predicted
   register: lab_copied
   delegate_to: localhost
@@ -136,8 +137,18 @@
   loop: [h1, h2]
   delegate_to: "{{ item }}"
 
+# A leaked packet arrives before a permitted one that follows it, so each workload needs a permitted packet among the expectations. After the first
+# round, all packets have passed the switch of their sender. The second round follows them through the tunnel and into each workload.
+- name: Send the permitted packets again, and wait until they have arrived
+  ansible.builtin.command:
+    cmd: python3 /opt/lab/packets.py {{ item.1 }} {{ item.0 }}
+    stdin: "{{ lab_reachability.checks | to_json }}"
+  changed_when: false
+  loop: "{{ [1, 2] | product(['follow', 'wait'], ['h1', 'h2']) }}"
+  delegate_to: "{{ item.2 }}"
+
 - name: Read which packets have arrived
-  ansible.builtin.shell: python3 /opt/lab/packets.py heard /tmp/lab-heard; systemctl stop lab-hear
+  ansible.builtin.shell: systemctl stop lab-hear && cat /tmp/lab-heard
   register: lab_heard
   changed_when: false
   loop: [h1, h2]

@@ -1,9 +1,10 @@
 """Send the packets that the module reachability has checked, and record in which network namespaces they arrive.
 
-usage: packets.py hear              record in all namespaces of this host; prints a line for each packet
-       packets.py send < CHECKS     send the packets whose sender is on this host, each several times
-       packets.py heard FILE        print the output of `hear`, when no more packets arrive
-       packets.py judge < BOTH      exit with an error unless each packet has arrived where the module predicts
+usage: packets.py hear                      record in all namespaces of this host; prints a line for each packet
+       packets.py send < CHECKS             send the packets whose sender is on this host, each several times
+       packets.py follow ROUND < CHECKS     send the permitted ones again, as a barrier
+       packets.py wait ROUND < CHECKS       wait until this barrier has arrived in the namespaces of this host
+       packets.py judge < BOTH              exit with an error unless each packet has arrived where the module predicts
 
 CHECKS is the result of the module in JSON; BOTH is {"checks": CHECKS, "heard": [TEXT, ...]}. A namespace has the name
 of its logical port. The packets are raw, so no server needs to respond.
@@ -23,13 +24,14 @@ import time
 from pathlib import Path
 
 NAMESPACES = Path("/run/netns")
+RECORDING = Path("/tmp/lab-heard")  # the output of `hear`
 WORLD = {"public-world": "world"}  # the one port whose namespace has another name
 PROTOCOLS = {"icmp": 1, "tcp": 6, "udp": 17}
-MARK = re.compile(rb"packet-(\d+)-")
+MARK = re.compile(rb"(packet|barrier\d)-(\d+)-")
 ECHO = 8
 TIMES = 3  # each packet is sent, because a busy host may lose one
-# seconds between copies of a packet, and without a packet until the recording counts as complete
-PAUSE, QUIET = (0.2, 0.5)
+PAUSE = 0.2  # seconds between copies of a packet, and between two reads of the recording
+TIMEOUT = 300  # seconds
 
 
 def enter(name):
@@ -52,7 +54,7 @@ def hear():
             if mark and where[2] != socket.PACKET_OUTGOING:
                 # an echo or an error carries the packet back
                 answer = data[23] == PROTOCOLS["icmp"] and data[34] != ECHO
-                print(mark[1].decode(), "answer" if answer else "packet", ears[ear], flush=True)
+                print(mark[1].decode(), mark[2].decode(), "answer" if answer else "packet", ears[ear], flush=True)
 
 
 def checksum(data):
@@ -62,8 +64,8 @@ def checksum(data):
     return struct.pack("!H", ~total & 0xFFFF)
 
 
-def message(number, check, source):
-    text = f"packet-{number}-".encode()
+def message(label, number, check, source):
+    text = f"{label}-{number}-".encode()
     # A new connection each time: Open vSwitch 3.1 exits on a packet of a connection that has just expired
     port = random.randrange(1024, 65536)
     ports = struct.pack("!HH", port, check["destination_port"] or 0)
@@ -78,7 +80,7 @@ def message(number, check, source):
     return head + checksum(addresses + struct.pack("!HH", PROTOCOLS["tcp"], len(head + tail) + 2) + head + tail) + tail
 
 
-def send(checks):
+def send(label, checks):
     packets = []
     for number, check in enumerate(checks):
         name = WORLD.get(check["from"], check["from"])
@@ -89,16 +91,35 @@ def send(checks):
             packets.append((mouth, number, check))
     for _turn in range(TIMES):
         for mouth, number, check in packets:
-            mouth.send(message(number, check, mouth.getsockname()[0]))
+            mouth.send(message(label, number, check, mouth.getsockname()[0]))
         time.sleep(PAUSE)
     print(len(packets))
 
 
-def heard(file):
-    size = -1
-    while size != (size := file.stat().st_size):
-        time.sleep(QUIET)
-    print(file.read_text())
+def barriers(checks):
+    """Return the checks whose packets arrive in known namespaces. A load balancer chooses any backend."""
+    return [check for check in checks if check["verdict"] not in ("dropped", "rejected") and not check["backend"]]
+
+
+def arrivals(check):
+    """Return what a permitted packet causes, and in which namespaces."""
+    if check["verdict"] == "answered":
+        return [("answer", check["from"])]
+    return [("packet", WORLD.get(name, name)) for name in check["delivered_to"]]
+
+
+def wait(label, checks):
+    expected = {}
+    for number, check in enumerate(checks):
+        for kind, name in arrivals(check):
+            if (NAMESPACES / name).exists():
+                expected[f"{label} {number} {kind} {name}"] = check["title"]
+    deadline = time.monotonic() + TIMEOUT
+    while missing := expected.keys() - RECORDING.read_text().splitlines():
+        if time.monotonic() > deadline:
+            sys.exit("These permitted packets have not arrived:\n" + "\n".join(expected[line] for line in missing))
+        time.sleep(PAUSE)
+    print(len(expected))
 
 
 def right(check, packets, answers):
@@ -114,8 +135,9 @@ def right(check, packets, answers):
 
 def judge(checks, heard):
     places = collections.defaultdict(set)
-    for number, kind, name in (line.split() for text in heard for line in text.splitlines()):
-        places[int(number), kind].add(name)
+    for label, number, kind, name in (line.split() for text in heard for line in text.splitlines()):
+        if label == "packet":
+            places[int(number), kind].add(name)
     wrong = [
         (
             f"{check['title']}: {check['summary']}. Packets arrived in {sorted(places[number, 'packet'])}, "
@@ -132,8 +154,10 @@ def judge(checks, heard):
 if sys.argv[1] == "hear":
     hear()
 elif sys.argv[1] == "send":
-    send(json.load(sys.stdin))
-elif sys.argv[1] == "heard":
-    heard(Path(sys.argv[2]))
+    send("packet", json.load(sys.stdin))
+elif sys.argv[1] == "follow":
+    send(f"barrier{sys.argv[2]}", barriers(json.load(sys.stdin)))
+elif sys.argv[1] == "wait":
+    wait(f"barrier{sys.argv[2]}", barriers(json.load(sys.stdin)))
 else:
     judge(**json.load(sys.stdin))
