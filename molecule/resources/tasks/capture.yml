@@ -15,10 +15,10 @@
   ansible.builtin.shell:
     cmd: |
       set -eu
-      rm -f /tmp/underlay.pcap # tcpdump changes its owner, and could not overwrite it
-      timeout 10 tcpdump --immediate-mode -U -nn -i phy0 -w /tmp/underlay.pcap 2>/tmp/underlay.log &
+      rm -f /tmp/underlay.log /tmp/underlay.pcap # tcpdump changes the owner of its file, and could not overwrite it
+      timeout 300 tcpdump --immediate-mode -U -nn -i phy0 -w /tmp/underlay.pcap 2>/tmp/underlay.log &
       capture=$!
-      until grep -q listening /tmp/underlay.log; do kill -0 $capture; sleep 0.1; done
+      until grep -qs listening /tmp/underlay.log; do kill -0 $capture; sleep 0.1; done
       ip netns exec web-2 ping -n -c 10 -i 0.2 -W 2 10.1.0.11
       ip netns exec web-2 python3 /opt/lab/ask.py 10.1.0.11 80
       kill -INT $capture

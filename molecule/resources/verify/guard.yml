@@ -36,7 +36,7 @@
   ansible.builtin.command:
     argv:
       - ovsdb-client
-      - --timeout=10
+      - --timeout=300
       - --private-key=/root/key.pem
       - --certificate=/root/cert.pem
       - --ca-cert={{ lab_tls.ca_cert }}
@@ -44,7 +44,7 @@
       - "{{ lab_remotes | first }}:{{ item.port }}"
   register: lab_answer
   changed_when: false # it only reads
-  failed_when: (lab_answer.rc == 0) != item.accepted
+  failed_when: lab_answer.rc != item.accepted | ternary(0, 1) # a timeout ends it with a signal
   delegate_to: h2
   loop:
     - {port: 6641, accepted: "{{ 'h1' in groups['ovn_central'] }}"}

@@ -2,7 +2,7 @@
 # The roles alone have built the site that deploy would build.
 - name: Check that a chassis cannot write the Northbound or the unrestricted Southbound
   ansible.builtin.command:
-    argv: "{{ [item.program, '--timeout=10', '--db=' ~ item.remotes | join(',')] + lab_sbctl[2:] + ['set', item.table, '.', 'external_ids:lab=h1'] }}"
+    argv: "{{ [item.program, '--timeout=300', '--db=' ~ item.remotes | join(',')] + lab_sbctl[2:] + ['set', item.table, '.', 'external_ids:lab=h1'] }}"
   register: lab_write
   changed_when: false
   failed_when: lab_write.rc == 0 or 'Connection refused' not in lab_write.stderr

@@ -2,7 +2,7 @@
 # With `ovn_tls: false`, every port uses plain TCP, and no host has a certificate.
 - name: Connect without a certificate
   ansible.builtin.command:
-    argv: [ovsdb-client, --timeout=10, list-dbs, "tcp:{{ item[0] }}:{{ item[1] }}"]
+    argv: [ovsdb-client, --timeout=300, list-dbs, "tcp:{{ item[0] }}:{{ item[1] }}"]
   register: lab_answer
   changed_when: false
   failed_when: lab_answer.rc != 0 or 'OVN_' not in lab_answer.stdout

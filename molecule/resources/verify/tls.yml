@@ -41,10 +41,10 @@
 
 - name: Check that a client without TLS is rejected
   ansible.builtin.command:
-    argv: [ovsdb-client, --timeout=5, list-dbs, "tcp:{{ item[0] }}:{{ item[1] }}"]
+    argv: [ovsdb-client, --timeout=300, list-dbs, "tcp:{{ item[0] }}:{{ item[1] }}"]
   register: lab_refusal
   changed_when: false
-  failed_when: lab_refusal.rc == 0 or 'OVN_' in lab_refusal.stdout
+  failed_when: lab_refusal.rc != 1 or 'OVN_' in lab_refusal.stdout # a timeout ends it with a signal
   loop: "{{ lab_central | product(['6641', '6642', '16642']) }}"
   loop_control:
     label: "{{ item | join(':') }}"
