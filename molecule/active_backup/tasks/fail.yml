@@ -12,8 +12,16 @@
       rm -f /tmp/lab-writes.json
       systemd-run --quiet --collect --unit=lab-writes --property=StandardOutput=file:/tmp/lab-writes.json \
         python3 /root/write.py {{ ovn_databases_virtual_address }}
-      sleep 5 # some seconds of writes
   changed_when: false # a test, not a change of the host
+
+- name: Wait for the first 200 writes
+  northbound.ovn.nb_info:
+    tables:
+      Address_Set: {columns: [name]}
+  register: lab_rows
+  until: lab_rows.tables.Address_Set | default([]) | selectattr('name', 'match', 'write-') | length > 200
+  retries: 60
+  delay: 1
 
 - name: Kill the active host
   ansible.builtin.command: podman kill --signal KILL {{ hostvars['h1'].ansible_host }}

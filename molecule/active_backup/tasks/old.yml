@@ -10,13 +10,27 @@
   northbound.ovn.logical_switch:
     name: newest
 
-- name: Restart both hosts
+- name: Kill the active host, and start the backup host
   ansible.builtin.shell:
     cmd: |
       podman kill --signal KILL {{ hostvars['h2'].ansible_host }}
       podman start {{ hostvars['h1'].ansible_host }}
-      sleep 10 # a head start
-      podman start {{ hostvars['h2'].ansible_host }}
+  changed_when: true
+  delegate_to: localhost
+  vars: *controller
+
+- name: Wait until the backup host coordinates the Pacemaker cluster alone
+  ansible.builtin.command: podman exec {{ hostvars['h1'].ansible_host }} crm_mon --one-shot
+  register: lab_cluster
+  until: "'Current DC: h1' in lab_cluster.stdout"
+  retries: 150
+  delay: 2
+  changed_when: false # it only reads
+  delegate_to: localhost
+  vars: *controller
+
+- name: Start the host that was active last
+  ansible.builtin.command: podman start {{ hostvars['h2'].ansible_host }}
   changed_when: true
   delegate_to: localhost
   vars: *controller

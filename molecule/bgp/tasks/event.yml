@@ -4,11 +4,13 @@
     cmd: |
       set -e
       systemctl stop lab-ipv4 lab-ipv6 2>/dev/null || true
+      rm -f /tmp/ipv4-pings /tmp/ipv6-pings
       for family in ipv4:198.51.100.11 ipv6:fd00:100:1::11; do
         systemd-run --quiet --collect --unit=lab-${family%%:*} --property=KillSignal=SIGINT --property=StandardOutput=truncate:/tmp/${family%%:*}-pings \
           ip netns exec client ping -D -n -i 0.02 ${family#*:}
       done
-      sleep 2
+      until grep -qs 'bytes from' /tmp/ipv4-pings && grep -qs 'bytes from' /tmp/ipv6-pings; do sleep 0.1; done
+  timeout: 300
   changed_when: false
   delegate_to: t1
 
@@ -23,7 +25,7 @@
   vars: {run: "{{ event.run }}"}
   when: event.run is defined
 
-- name: Wait until the traffic flows again
+- name: Measure the traffic after the event
   ansible.builtin.wait_for:
     timeout: "{{ event.seconds | default(6) }}"
 

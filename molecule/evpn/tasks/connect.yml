@@ -22,16 +22,22 @@
 - name: Reach the machine from both chassis
   ansible.builtin.include_tasks: reach.yml
 
+# The reply to the last ping follows the broadcasts through the tunnel and back.
 - name: Check that no broadcast of a workload returns to it
   ansible.builtin.shell:
     cmd: |
-      timeout 4 ip netns exec web-2 tcpdump -l -n -Q in -i web-2 ether src 02:00:00:00:01:12 &
-      sleep 1
+      rm -f /tmp/lab-tcpdump.log
+      ip netns exec web-2 tcpdump --immediate-mode -l -n -Q in -i web-2 ether src 02:00:00:00:01:12 2>/tmp/lab-tcpdump.log &
+      until grep -qs 'listening on web-2' /tmp/lab-tcpdump.log; do kill -0 $! || exit; sleep 0.1; done
       ip netns exec web-2 ping -n -c 2 -W 1 10.0.0.77 >&2
+      ip netns exec web-2 ping -n -c 1 -W 300 10.0.0.99 >&2
+      status=$?
+      kill $!
       wait
+      exit $status
   register: lab_returned
   changed_when: false # it only sends packets
-  failed_when: lab_returned.stdout != '' or 'listening on web-2' not in lab_returned.stderr
+  failed_when: lab_returned.rc != 0 or lab_returned.stdout != ''
   delegate_to: h2
 
 - name: Read the sessions and the VNI

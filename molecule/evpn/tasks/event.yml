@@ -4,9 +4,11 @@
     cmd: |
       set -e
       systemctl stop lab-machine 2>/dev/null || true
+      rm -f /tmp/machine-pings
       systemd-run --quiet --collect --unit=lab-machine --property=KillSignal=SIGINT --property=StandardOutput=truncate:/tmp/machine-pings \
         ip netns exec machine ping -D -n -i 0.02 10.0.0.11
-      sleep 2
+      until grep -qs 'bytes from' /tmp/machine-pings; do sleep 0.1; done
+  timeout: 300
   changed_when: false # a ping changes nothing
   delegate_to: t1
 
@@ -21,7 +23,7 @@
   changed_when: true
   delegate_to: "{{ event.host }}"
 
-- name: Wait until the traffic flows again
+- name: Measure the traffic after the event
   ansible.builtin.wait_for:
     timeout: 8
 

@@ -49,6 +49,6 @@
     cmd: |
       set -e
       DEBIAN_FRONTEND=noninteractive apt-get install --reinstall -y python3-netaddr
-      sleep 2
+      timeout 300 sh -c 'while systemctl list-jobs --no-legend | grep -q ovn-; do sleep 0.1; done'
       [ "$(cat /run/ovn/ovn-controller.pid)" {{ lab_hold | ternary('=', '!=') }} {{ lab_old.stdout }} ]
   changed_when: false

@@ -16,7 +16,7 @@
           printf '%s\n' 'Package: python3-netaddr' 'Version: 99' 'Architecture: all' 'Maintainer: lab' 'Description: lab' \
             'Filename: ./gone.deb' 'Size: 1' SHA256:\ {{ '0' * 64 }} > Packages
           systemd-run --unit=lab-mirror python3 -m http.server 8000 --bind 127.0.0.1 --directory /srv/mirror
-          sleep 1
+          timeout 300 sh -c "until ss --no-header --listening --tcp 'sport = 8000' | grep -q .; do sleep 0.1; done"
           echo 'deb [trusted=yes] http://127.0.0.1:8000 ./' > /etc/apt/sources.list.d/lab.list
           apt-get update -q
           : > Packages

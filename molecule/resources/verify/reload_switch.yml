@@ -5,16 +5,23 @@
   ansible.builtin.shell:
     cmd: |
       set -e
+      replies() { grep -c 'bytes from' /tmp/lab-pings || true; }
+      wait_for_ten_replies() {
+        wanted=$(($(replies) + 10))
+        until [ "$(replies)" -ge "$wanted" ]; do sleep 0.2; done
+      }
+      : > /tmp/lab-pings
       ip -n web-1 neighbour replace 10.1.0.12 lladdr 02:00:00:00:01:12 dev web-1
       before=$(cat /run/openvswitch/ovs-vswitchd.pid)
       ip netns exec web-1 ping -D -n -i 0.2 10.1.0.12 > /tmp/lab-pings &
-      sleep 2
+      wait_for_ten_replies
       systemctl reload openvswitch-switch
-      sleep 2
+      wait_for_ten_replies
       kill -INT $!
       wait
       [ "$before" != "$(cat /run/openvswitch/ovs-vswitchd.pid)" ]
       python3 /opt/lab/streams.py "$(date +%s)" /tmp/lab-pings
+  timeout: 3600 # an emulated host is slow
   register: lab_reload
   changed_when: false
   delegate_to: h1
