@@ -38,25 +38,28 @@ exit $status
 """
 THIEF = """
 import json, socket, ssl, subprocess, sys, time
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 def ask(connection):
     try:
         connection.sendall(b'{"id": 1, "method": "echo", "params": []}')
         return bool(connection.recv(1000))
-    except OSError:
+    except (ConnectionError, ssl.SSLError):  # a timeout is not a rejection
         return False
 
 def connect(port):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     context.load_cert_chain("leaked-cert.pem", "leaked-key.pem")
-    for attempt in range(100):
-        try:
-            return context.wrap_socket(socket.create_connection(("127.0.0.1", port), timeout=10))
-        except ConnectionRefusedError:  # the server is starting
-            time.sleep(0.1)
+    return context.wrap_socket(socket.create_connection(("127.0.0.1", port), timeout=EVENT_TIMEOUT))
+
+def listens(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) == 0
 
 ports = (6641, 6642, 16642)
+wait_for(lambda: all(map(listens, ports)), "the server listens")
 held = [connect(port) for port in ports]
 before = answers = [ask(one) for one in held]
 playbook = subprocess.Popen(sys.argv[1:])
@@ -112,11 +115,12 @@ def test_ca_is_replaced_everywhere(directory: Path, leaked: bool) -> None:
     }
     (directory / "hosts.yml").write_text(yaml.safe_dump({"all": {"vars": own, "children": groups}}))
     paths = os.pathsep.join([str(ROOT / ".cache"), os.environ.get("ANSIBLE_COLLECTIONS_PATH", "")])
+    python_path = os.pathsep.join([str(ROOT / ".cache"), os.environ.get("PYTHONPATH", "")])
     environment = {**os.environ, "ANSIBLE_COLLECTIONS_PATH": paths, "ANSIBLE_NOCOLOR": "true"}
     environment |= {
         "SERVER": " ".join([*LEASH, program("ovsdb-server")]),
         "PLAYBOOK": program("ansible-playbook"),
-        "THIEF": f"{sys.executable} thief.py",
+        "THIEF": f"env PYTHONPATH={python_path} {sys.executable} thief.py",
     }
     options = (
         ["ovn_rotate_certificates_leaked=true"]

@@ -119,6 +119,17 @@ def test_task_decides_the_contents(directory: Path, issuer: dict[str, str]) -> N
     assert "Server" not in text
 
 
+def connects(identity: Identity, port: int) -> bool:
+    """Return whether ovn-nbctl can connect. Only a failure of TLS counts as no."""
+    options = [*identity.arguments(), f"--db=ssl:127.0.0.1:{port}", f"--timeout={EVENT_TIMEOUT}"]
+    done = subprocess.run([program("ovn-nbctl"), *options, "show"], capture_output=True, text=True, check=False)
+    if done.returncode == 0:
+        return True
+    assert done.returncode == 1, done.stderr
+    assert "|stream_ssl|" in done.stderr
+    return False
+
+
 @pytest.mark.slow
 def test_certificate_of_a_chassis_cannot_pass_for_a_server(directory: Path, issuer: dict[str, str]) -> None:
     own = Identity(directory / "key.pem", directory / "cert.pem", Path(issuer["ca_cert"]))
@@ -129,8 +140,7 @@ def test_certificate_of_a_chassis_cannot_pass_for_a_server(directory: Path, issu
         assert run_module("tls_info", own.options())["problems"] == []
         port = free_port()
         server = Ovsdb(directory, schemas("ovn-nb")[0], port=port, identity=own)
-        command = [program("ovn-nbctl"), *own.arguments(), f"--db=ssl:127.0.0.1:{port}", "--timeout=5", "show"]
-        trusted[len(usages)] = subprocess.run(command, capture_output=True, check=False).returncode == 0
+        trusted[len(usages)] = connects(own, port)
         assert trusted[len(usages)] is (
             run_module("tls_info", {**own.options(), "usages": ["server"]})["problems"] == []
         )
@@ -184,15 +194,7 @@ def test_northbound_refuses_chassis(directory: Path, issuer: dict[str, str]) -> 
             port=port,
             identity=Identity(owners["c1"].private_key, owners["c1"].certificate, Path(ca_cert)),
         )
-        calls = {
-            name: [program("ovn-nbctl"), *own.arguments(), f"--db=ssl:127.0.0.1:{port}", "--timeout=5", "show"]
-            for name, own in owners.items()
-        }
-        accepted[ca_cert] = {
-            name
-            for name, call in calls.items()
-            if subprocess.run(call, capture_output=True, check=False).returncode == 0
-        }
+        accepted[ca_cert] = {name for name, own in owners.items() if connects(own, port)}
         server.stop()
     assert accepted == {issuer["ca_cert"]: {"c1", "h1"}, options["path"]: {"c1", "c2"}}
 

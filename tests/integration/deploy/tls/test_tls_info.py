@@ -15,6 +15,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT, TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority, Identity
 
 
@@ -36,7 +37,7 @@ def _endpoint(directory: Path, identity: Identity) -> Iterator[str]:
 
 
 def problems(identity: Identity, **args: Any) -> list[str]:
-    result = run_module("tls_info", {**identity.options(), "timeout": 3, **args})
+    result = run_module("tls_info", {**identity.options(), "timeout": TASK_TIMEOUT, **args})
     assert result["changed"] is False
     return list(result["problems"])
 
@@ -61,7 +62,7 @@ def test_renewed_certificate_is_loaded_after_a_touch_of_the_key(
     shutil.copy(again.certificate, identity.certificate)
     shutil.copy(again.private_key, identity.private_key)
     os.utime(identity.private_key, ns=(stamp.st_atime_ns, stamp.st_mtime_ns))
-    (problem,) = problems(identity, endpoints=[endpoint])
+    (problem,) = problems(identity, endpoints=[endpoint], timeout=EXPIRING_TIMEOUT)
     assert "still uses an old certificate" in problem
     identity.private_key.touch()
     assert problems(identity, endpoints=[endpoint]) == []
@@ -69,8 +70,9 @@ def test_renewed_certificate_is_loaded_after_a_touch_of_the_key(
 
 @pytest.mark.slow
 def test_no_server(identity: Identity) -> None:
-    (problem,) = problems(identity, endpoints=[f"ssl:127.0.0.1:{free_port()}"], timeout=1)
+    (problem,) = problems(identity, endpoints=[f"ssl:127.0.0.1:{free_port()}"], timeout=EXPIRING_TIMEOUT)
     assert "no TLS connection with" in problem
+    assert "Connection refused" in problem
 
 
 def test_no_endpoint(identity: Identity) -> None:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import re
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
@@ -15,8 +16,11 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
-from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT, TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority, Identity
+
+# The server closes the connection after its alert, so a client can see either.
+REJECTION = "do not trust each other: .*(alert unknown ca|Connection reset|Broken pipe|EOF occurred)"
 
 
 @pytest.fixture(name="other")
@@ -56,12 +60,20 @@ def run_step(identity: Identity, step: str, **how: Any) -> Result:
     return done
 
 
+def problems(identity: Identity, timeout: int = TASK_TIMEOUT, **args: Any) -> list[str]:
+    return list(run_module("tls_info", {**identity.options(), "timeout": timeout, **args})["problems"])
+
+
 def accepted(identity: Identity, endpoint: str) -> bool:
-    return not run_module("tls_info", {**identity.options(), "peers": [endpoint], "timeout": 3})["problems"]
+    """Return whether the server accepts a certificate. Only a rejection in the TLS handshake counts as no."""
+    found = problems(identity, peers=[endpoint])
+    for problem in found:
+        assert re.search(REJECTION, problem), problem
+    return not found
 
 
 def serves(identity: Identity, endpoint: str) -> bool:
-    return not run_module("tls_info", {**identity.options(), "endpoints": [endpoint], "timeout": 3})["problems"]
+    return not problems(identity, endpoints=[endpoint])
 
 
 @pytest.mark.slow
@@ -69,14 +81,18 @@ def test_ca_is_replaced(
     identity: Identity, endpoint: str, ca: CertificateAuthority, other: CertificateAuthority
 ) -> None:
     old, new = ca.identity("h1"), other.identity("h1")
-    both = Identity(new.private_key, new.certificate, identity.ca_cert)
+    # These clients trust both CAs, so that only the server can reject the connection.
+    both_cas = identity.ca_cert.with_name("both-cas.pem")
+    both_cas.write_text(old.ca_cert.read_text() + new.ca_cert.read_text())
+    old_trusting_both = Identity(old.private_key, old.certificate, both_cas)
+    new_trusting_both = Identity(new.private_key, new.certificate, both_cas)
     assert accepted(old, endpoint)
-    assert not accepted(both, endpoint)
+    assert not accepted(new_trusting_both, endpoint)
 
     write_new_files(identity, other.identity("c1"), "private_key", "certificate", "ca_cert")
     assert list(run_step(identity, "trust")["diff"]["after"]) == [str(identity.ca_cert)]
     assert accepted(old, endpoint)
-    assert accepted(both, endpoint)
+    assert accepted(Identity(new.private_key, new.certificate, identity.ca_cert), endpoint)
 
     done = run_step(identity, "certificate")
     assert list(done["diff"]["after"]) == [str(identity.certificate), str(identity.private_key)]
@@ -86,7 +102,7 @@ def test_ca_is_replaced(
     assert list(run_step(identity, "distrust")["diff"]["after"]) == [str(identity.ca_cert)]
     assert serves(identity, endpoint)
     assert accepted(new, endpoint)
-    assert not accepted(Identity(old.private_key, old.certificate, identity.ca_cert), endpoint)
+    assert not accepted(old_trusting_both, endpoint)
     assert Path(f"{identity.private_key}.old").stat().st_mode & 0o777 == 0o600
     assert not list(identity.ca_cert.parent.glob("*.new"))
 
@@ -126,7 +142,8 @@ def test_certificate_replaced_in_place(identity: Identity, endpoint: str, ca: Ce
     shutil.copy(new.private_key, identity.private_key)
     assert accepted(ca.identity("h1"), endpoint)  # the server has read the files, and rejected the new pair
     shutil.copy(new.certificate, identity.certificate)
-    assert not serves(identity, endpoint)
+    (problem,) = problems(identity, endpoints=[endpoint], timeout=EXPIRING_TIMEOUT)
+    assert "still uses an old certificate" in problem
     assert list(run_step(identity, "certificate")["diff"]["after"]) == [str(identity.private_key)]
     assert serves(identity, endpoint)
 
