@@ -16,21 +16,24 @@ from pathlib import Path
 from typing import Any
 
 import yaml
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 CENTRAL = ("c1", "c2", "c3")
 
-_PATIENCE = 180  # seconds
-
 
 def eventually(observe: Callable[[], Any], expected: Any = True, times: int = 1) -> None:
     """Wait until some consecutive observations have a value."""
-    deadline = time.monotonic() + _PATIENCE
     observed: list[Any] = []
-    while observed[-times:] != [expected] * times:
-        assert time.monotonic() < deadline, f"expected {expected}, but observed {observed[-times:]}"
-        time.sleep(0.5)  # the hosts send no event for what the cases observe
+
+    def is_stable() -> bool:
         observed.append(observe())
+        return observed[-times:] == [expected] * times
+
+    try:
+        wait_for(is_stable, "the expected value", pause=0.5)  # each observation starts processes
+    except TimeoutError as error:
+        raise AssertionError(f"expected {expected}, but observed {observed[-times:]}") from error
 
 
 def answer_of(output: str) -> str:

@@ -8,10 +8,14 @@ from __future__ import annotations
 import contextlib
 import socket
 import threading
-import time
 from pathlib import Path
 from types import TracebackType
+from typing import Any
+from unittest import mock
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectFailed
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import client as _client
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.connection import Connection
 from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 
@@ -22,7 +26,7 @@ class Relay:
     carried out the request, but its reply is lost; otherwise the server does not receive the request.
 
     :param hang: keep the connection open instead, but send nothing more.
-    :param pause: the seconds after a cut in which the relay refuses connections.
+    :param refuse: after a cut, stop listening until a client in this process has failed to connect.
     """
 
     def __init__(
@@ -33,7 +37,7 @@ class Relay:
         forward: bool = True,
         times: int = 1,
         hang: bool = False,
-        pause: float = 0,
+        refuse: bool = False,
         address: str = "127.0.0.1",
     ) -> None:
         self._target = str(target)
@@ -41,7 +45,9 @@ class Relay:
         self._forward = forward
         self._times = times
         self._hang = hang
-        self._pause = pause
+        self._refuse = refuse
+        self._refused = threading.Event()
+        self._patches = contextlib.ExitStack()
         self.cuts = 0
         self._family = socket.AF_INET6 if ":" in address else socket.AF_INET
         self._socket = socket.create_server((address, 0), family=self._family)
@@ -51,14 +57,24 @@ class Relay:
         self._thread = threading.Thread(target=self._serve, daemon=True)
 
     def __enter__(self) -> Relay:
+        if self._refuse:
+            self._patches.enter_context(mock.patch.object(_client, "Connection", self._observed_connection))
         self._thread.start()
         return self
 
     def __exit__(self, kind: type[BaseException] | None, value: BaseException | None, tb: TracebackType | None) -> None:
+        self._patches.close()
         self._over.set()
         self._socket.shutdown(socket.SHUT_RDWR)
         self._socket.close()
         self._thread.join(5)
+
+    def _observed_connection(self, *arguments: Any) -> Connection:
+        try:
+            return Connection(*arguments)
+        except ConnectFailed:
+            self._refused.set()
+            raise
 
     def _serve(self) -> None:
         while True:
@@ -67,12 +83,16 @@ class Relay:
             except OSError:
                 return
             cuts = self.cuts
-            with client, socket.socket(socket.AF_UNIX) as server, contextlib.suppress(OSError):
-                server.connect(self._target)
-                self._talk(client, server)
-            if self._pause and self.cuts > cuts:
-                self._socket.close()
-                time.sleep(self._pause)
+            with client, socket.socket(socket.AF_UNIX) as server:
+                with contextlib.suppress(OSError):
+                    server.connect(self._target)
+                    self._talk(client, server)
+                must_refuse = self._refuse and self.cuts > cuts
+                if must_refuse:
+                    self._socket.close()  # before the client learns of the cut
+            if must_refuse:
+                self._refused.wait(EVENT_TIMEOUT)
+                self._refused.clear()
                 self._socket = socket.create_server(self._name, family=self._family)
 
     def _talk(self, client: socket.socket, server: socket.socket) -> None:
@@ -89,7 +109,7 @@ class Relay:
             while not _whole(reply):
                 reply += server.recv(1 << 20)
             if cut and self._hang:
-                self._over.wait(10)
+                self._over.wait(EVENT_TIMEOUT)
             if cut:
                 return
             client.sendall(reply)

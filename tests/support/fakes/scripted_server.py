@@ -117,7 +117,7 @@ class ScriptedServer:
             with contextlib.suppress(OSError):  # the client has already closed the connection
                 stream.shutdown(socket.SHUT_RDWR)
         for thread in self._threads:
-            thread.join(5)
+            thread.join(EVENT_TIMEOUT)
         if kind is None and self.failures:
             raise self.failures[0]
 

@@ -15,6 +15,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import client as _client
 from ansible_collections.northbound.ovn.tests.support.fakes.cutting_proxy import Relay
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
@@ -83,7 +84,13 @@ def test_leader_killed_between_two_tasks(cluster: Cluster) -> None:
 def test_leader_killed_while_modules_run(cluster: Cluster) -> None:
     args = {"remotes": cluster.remotes}
     run_module("logical_switch", {**args, **SWITCH})
-    killer = threading.Timer(0.15, cluster.leader().daemon.kill)
+    leader = cluster.leader()
+
+    def kill_after_the_first_ports() -> None:
+        wait_for(lambda: len(cluster.rows("Logical_Switch_Port")) >= 5, "the first ports exist")
+        leader.daemon.kill()
+
+    killer = threading.Thread(target=kill_after_the_first_ports)
     killer.start()
     names = [f"p{number}" for number in range(60)]
     for name in names:
@@ -144,8 +151,8 @@ def test_server_hangs_during_a_request(nb: Ovsdb) -> None:
 
 
 def test_server_returns_after_a_lost_reply(nb: Ovsdb) -> None:
-    """The only remote refuses connections for a while."""
-    with Relay(nb.socket, cut_at=b'"op":"insert"', pause=0.5) as relay:
+    """The only remote refuses the next connection."""
+    with Relay(nb.socket, cut_at=b'"op":"insert"', refuse=True) as relay:
         assert run_module("logical_switch", {**SWITCH, "remotes": [relay.remote]})["changed"] is True
     assert len(nb.rows("Logical_Switch")) == 1
 

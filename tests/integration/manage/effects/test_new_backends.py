@@ -9,15 +9,16 @@ ovn-northd 26.09 sets.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing
 from pathlib import Path
 from threading import Event
+from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects import offline_backends
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects.offline_backends import wait_for_backends
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.ports import check_backends_have_started
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
@@ -26,11 +27,12 @@ from ansible_collections.northbound.ovn.tests.support.health import observed
 from ansible_collections.northbound.ovn.tests.support.network_databases import add_gateways
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.process import run
+from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites
 from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.sandboxes import install
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traffic.two_gateways import (
     ACTIVE,
     PORT,
@@ -54,7 +56,6 @@ WEBSITE = {
     "destination_ports": [PORT],
 }
 VIP = "198.51.100.200"
-TIMEOUT = 300  # seconds of a task
 
 
 def use_schema_of_26_09(site: Site) -> None:
@@ -85,7 +86,7 @@ def is_reachable(site: Site, answer_by: str) -> bool:
         "nb_remotes": site.nb.remotes,
         "expectations": [WEBSITE],
         "answer_by": answer_by,
-        "timeout": TIMEOUT,
+        "timeout": TASK_TIMEOUT,
     }
     result = run_module("reachability", task, fails=None, warnings=True)
     if result.get("failed"):
@@ -118,7 +119,8 @@ def test_simulation_of_failed_backends(new_site: Site) -> None:
 def test_simulation_without_a_site(monkeypatch: pytest.MonkeyPatch) -> None:
     install(NEWEST, monkeypatch)
     result = run_module(
-        "reachability", {"document": SHOP, "expectations": [WEBSITE], "answer_by": "simulation", "timeout": TIMEOUT}
+        "reachability",
+        {"document": SHOP, "expectations": [WEBSITE], "answer_by": "simulation", "timeout": TASK_TIMEOUT},
     )
     assert "web-1" in result["checks"][0]["delivered_to"]
 
@@ -136,7 +138,7 @@ def test_backends_that_have_never_started_answer_in_the_copy(new_site: Site) -> 
 def test_failed_backend_beside_one_that_has_never_started(new_site: Site, answer_by: str) -> None:
     web_1 = [["logical_port", "==", "web-1"]]
     new_site.sb.transact({"op": "update", "table": "Service_Monitor", "where": web_1, "row": {"chassis_name": STANDBY}})
-    task = {"remotes": new_site.sb.remotes, "nb_remotes": new_site.nb.remotes, "timeout": TIMEOUT}
+    task = {"remotes": new_site.sb.remotes, "nb_remotes": new_site.nb.remotes, "timeout": TASK_TIMEOUT}
     result = run_module("reachability", {**task, "expectations": [WEBSITE], "answer_by": answer_by}, warnings=True)
     assert {port for check in result["checks"] for port in check["delivered_to"]} == {"web-2"}
 
@@ -147,7 +149,7 @@ def test_explanation_is_of_the_site_as_it_is(new_site: Site, answer_by: str) -> 
     """The backends reply in the sandbox, but the load balancer of the site drops the packet."""
     vip = apply(new_site, SHOP)["load_balancers"]["website"]["addresses"][0]
     new_site.sb.ctl("lsp-bind", "cr-shop-to-uplink", ACTIVE)
-    task = {"remotes": new_site.sb.remotes, "nb_remotes": new_site.nb.remotes, "timeout": TIMEOUT}
+    task = {"remotes": new_site.sb.remotes, "nb_remotes": new_site.nb.remotes, "timeout": TASK_TIMEOUT}
     question = {"from": "internet", "to": vip, "protocol": "tcp", "destination_port": PORT, "answer_by": answer_by}
     result = run_module("path_info", {**task, **question}, warnings=True)
     assert result["cause"]["code"] == "no_backend"
@@ -178,10 +180,10 @@ def test_southbound_that_cannot_be_read(directory: Path, release: str, warns: bo
         stack.callback(nb.stop)
         row = {"ip_port_mappings": ["map", [["172.29.1.5", "web-1:172.29.1.2"]]]}
         (inserted,) = nb.transact({"op": "insert", "table": "Load_Balancer", "row": row})
-        northbound = stack.enter_context(closing(Client(nb.database, nb.remotes, timeout=TIMEOUT)))
+        northbound = stack.enter_context(closing(Client(nb.database, nb.remotes, timeout=TASK_TIMEOUT)))
         missing = [f"unix:{directory}/missing.sock"]
         warnings = wait_for_backends(
-            northbound, lambda: Client("OVN_Southbound", missing, timeout=1), [inserted["uuid"][1]]
+            northbound, lambda: Client("OVN_Southbound", missing, timeout=TASK_TIMEOUT), [inserted["uuid"][1]]
         )
     assert [warning.code for warning in warnings] == ["backends_unknown"] * warns
 
@@ -200,22 +202,34 @@ def write_balancer(site: Site, backend: str, wait: str, **options: int) -> list[
             }
         ],
     }
-    connection = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "timeout": TIMEOUT}
+    connection = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "timeout": TASK_TIMEOUT}
     return warning_texts(run_module("load_balancer", {**connection, **balancer, "wait": wait}, warnings=True))
 
 
-def answer_late(traffic: Traffic, stop: Event) -> None:
-    """Let the backend miss its first health checks, so that the task has to wait.
+def watch_for_offline_backends(monkeypatch: pytest.MonkeyPatch) -> Event:
+    """Return an event that is set when a task finds an offline backend."""
+    found_offline = Event()
+    read = offline_backends._offline_backends
 
-    On a slow machine the task may find it online, and still passes.
-    """
-    time.sleep(3)
+    def read_and_report(*arguments: Any) -> list[offline_backends.Backend]:
+        backends = read(*arguments)
+        if backends:
+            found_offline.set()
+        return backends
+
+    monkeypatch.setattr(offline_backends, "_offline_backends", read_and_report)
+    return found_offline
+
+
+def answer_late(traffic: Traffic, found_offline: Event, stop: Event) -> None:
+    """Let the backend ignore its health checks until the task waits for it."""
+    wait_for(lambda: found_offline.is_set() or stop.is_set(), "the task finds the backend offline")
     while not stop.is_set():
         traffic.run_for(0.1)
 
 
 @pytest.mark.slow
-def test_wait_for_the_first_health_checks(directory: Path) -> None:
+def test_wait_for_the_first_health_checks(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with two_gateways(directory, NEWEST) as (site, lines):
         use_schema_of_26_09(site)
         network = apply(site, {**SHOP, "load_balancers": {}})
@@ -232,9 +246,11 @@ def test_wait_for_the_first_health_checks(directory: Path) -> None:
             assert "have not answered their health checks yet: web-1:80;" in warning
 
             stop = Event()
-            answering = pool.submit(answer_late, traffic, stop)
+            found_offline = watch_for_offline_backends(monkeypatch)
+            answering = pool.submit(answer_late, traffic, found_offline, stop)
             try:
                 assert write_balancer(site, backend, "hv", timeout=100) == []
+                assert found_offline.is_set()
                 assert backend_statuses(site) == {"online"}
             finally:
                 stop.set()

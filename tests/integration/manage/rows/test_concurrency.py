@@ -6,12 +6,12 @@
 from __future__ import annotations
 
 import threading
-import time
 from pathlib import Path
 from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.concurrent_runs import run_concurrently
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
@@ -177,8 +177,7 @@ def test_leader_killed_during_two_hundred_writes(directory: Path) -> None:
 
 def _kill_leader_after(cluster: Cluster, rows: int) -> None:
     leader = cluster.leader()
-    while len(cluster.rows("Logical_Switch")) < rows:
-        time.sleep(0.01)
+    wait_for(lambda: len(cluster.rows("Logical_Switch")) >= rows, "the first switches exist")
     leader.daemon.kill()
 
 

@@ -8,7 +8,6 @@ at all.
 from __future__ import annotations
 
 import threading
-import time
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +16,7 @@ from ansible_collections.northbound.ovn.tests.support.concurrent_runs import run
 from ansible_collections.northbound.ovn.tests.support.fakes.cutting_proxy import Relay
 from ansible_collections.northbound.ovn.tests.support.generators.documents import Document
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
@@ -91,7 +91,7 @@ def test_two_owners_from_ten_processes(bench: Bench) -> None:
     assert "northbound.ovn:owner" not in str(bench.db.row("NB_Global"))
 
 
-@pytest.mark.parametrize("how", [{"forward": True}, {"forward": False}, {"forward": True, "pause": 0.3}])
+@pytest.mark.parametrize("how", [{"forward": True}, {"forward": False}, {"forward": True, "refuse": True}])
 def test_lost_reply(nb: Ovsdb, how: dict[str, Any]) -> None:
     """The document is applied once, and the task reports a change, whether or not the server has committed the
     transaction.
@@ -157,8 +157,7 @@ def large_of(owner: str, switches: int) -> Document:
 
 def _kill_leader_after(cluster: Cluster, rows: int) -> None:
     leader = cluster.leader()
-    while len(cluster.rows("Logical_Switch_Port")) < rows:
-        time.sleep(0.01)
+    wait_for(lambda: len(cluster.rows("Logical_Switch_Port")) >= rows, "the first ports exist")
     leader.daemon.kill()
 
 

@@ -14,7 +14,6 @@ import shutil
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -28,7 +27,7 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, suites
 from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, nbctl, ovn_trace
-from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, TASK_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT, TASK_TIMEOUT
 
 Result = dict[str, Any]
 WEB, DB = {"switches": ["web"]}, {"switches": ["db"]}
@@ -277,27 +276,40 @@ def test_ovn_trace_ends_with_the_task(site: Site, directory: Path, monkeypatch: 
     assert list(directory.iterdir()) == []
 
 
+# A task that waits for a signal after its first trace.
+STALLED_TASK = """
+import json, signal, sys
+sys.path.insert(0, sys.argv[1])
+from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.program import Daemon
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
+
+trace = Daemon.trace
+
+def trace_and_stall(daemon, flow):
+    trace(daemon, flow)
+    print("traced", file=sys.__stdout__, flush=True)
+    while True:
+        signal.pause()
+
+Daemon.trace = trace_and_stall
+run_module("reachability", json.loads(sys.argv[2]))
+"""
+
+
 @pytest.mark.slow
 def test_ovn_trace_ends_with_a_stopped_task(site: Site) -> None:
-    args = {**options(site), "timeout": TASK_TIMEOUT, "expectations": [expect("allow", WEB, DB, *range(1000, 2500))]}
-    code = (
-        "import json, sys; sys.path.insert(0, sys.argv[1])\n"
-        "from ansible_collections.northbound.ovn.tests.support.runner import run_module\n"
-        "run_module('reachability', json.loads(sys.argv[2]))"
-    )
-    process = subprocess.Popen(
-        [sys.executable, "-c", code, str(ROOT / ".cache"), json.dumps(args)],
-        stdout=subprocess.DEVNULL,
-        stderr=subprocess.DEVNULL,
-    )
-    try:
-        wait_for(lambda: running(site) != [], "ovn-trace runs")
-        time.sleep(0.5)
-        process.terminate()
-        assert process.wait(timeout=20) != 0
-        wait_for(lambda: running(site) == [], "ovn-trace has ended")
-    finally:
-        process.kill()
+    args = {**options(site), "timeout": TASK_TIMEOUT, "expectations": [expect("allow", WEB, DB, 80)]}
+    command = [sys.executable, "-c", STALLED_TASK, str(ROOT / ".cache"), json.dumps(args)]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            assert process.stdout
+            assert process.stdout.readline() == "traced\n"
+            assert running(site) != []
+            process.terminate()
+            assert process.wait(timeout=EVENT_TIMEOUT) != 0
+            wait_for(lambda: running(site) == [], "ovn-trace has ended")
+        finally:
+            process.kill()
 
 
 def test_many_packets_need_one_process(site: Site, tmp_path: Path) -> None:

@@ -13,10 +13,12 @@ import sys
 import time
 from contextlib import ExitStack, closing
 from pathlib import Path
+from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.connection import Connection
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import DaemonFailed, is_running
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.site import wait_for_rows
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
@@ -31,12 +33,13 @@ STATE = """
 import json, os, subprocess, time
 from pathlib import Path
 from ansible_collections.northbound.ovn.plugins.module_utils._base.program.daemons import Daemons, NotIsolated
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 try:
-    with Daemons(subprocess.run, time.monotonic() + 60) as daemons:
-        pid = daemons.start(daemons.folder, ["sleep", "60"])
+    with Daemons(subprocess.run, time.monotonic() + TASK_TIMEOUT) as daemons:
+        pid = daemons.start(daemons.folder, ["sleep", "infinity"])
         process = Path(f"/proc/{pid}")
-        while daemons.left > 0 and process.joinpath("comm").read_text() != "sleep\\n":
-            time.sleep(0.001)
+        wait_for(lambda: process.joinpath("comm").read_text() == "sleep\\n", "the program runs")
         print(json.dumps({
             "alone": os.readlink(process / "ns/net") != os.readlink("/proc/self/ns/net"),
             "privileged": "CapPrm:\\t0000000000000000" not in process.joinpath("status").read_text(),
@@ -111,14 +114,25 @@ def test_full_directory_is_named(
     assert message.startswith(f"in the sandbox: the temporary directory {directory} has too little space")
 
 
-def test_daemon_that_ends_stops_the_wait_for_a_database() -> None:
+def test_daemon_that_ends_stops_the_wait_for_a_database(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with ExitStack() as stack:
         daemons, created = stack.enter_context(site(NEWEST, {}))
         southbound, inner = (
             stack.enter_context(closing(created.client("OVN_Southbound"))),
             stack.enter_context(daemons.inner()),
         )
-        inner.start(inner.folder, ["sh", "-c", "sleep 0.3; echo out of memory"])
+        fifo = directory / "end"
+        os.mkfifo(fifo)
+        inner.start(inner.folder, ["sh", "-c", f"cat {fifo}; echo out of memory"])
+        assert southbound.schema  # the next request is the wait
+        receive = Connection._receive
+
+        def end_daemon_and_receive(connection: Connection, deadline: float) -> list[Any]:
+            monkeypatch.setattr(Connection, "_receive", receive)
+            fifo.write_text("")
+            return receive(connection, deadline)
+
+        monkeypatch.setattr(Connection, "_receive", end_daemon_and_receive)
         with pytest.raises(DaemonFailed, match=r"^in the sandbox: sh has ended: out of memory$"):
             wait_for_rows(southbound, Select("Chassis", (), ("name",)), [{"name": "never"}])
         assert daemons.left > 10

@@ -22,6 +22,8 @@ from ansible_collections.northbound.ovn.tests.support.fakes.scripted_server impo
     Session,
     reply,
 )
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT, TASK_TIMEOUT
 
 NAMES = Select("Logical_Switch", (), ("name",))
 # Braces, quotes and backslashes within strings, and characters of several bytes, all need a real decoder.
@@ -93,14 +95,24 @@ def test_reply_in_single_bytes() -> None:
 
 
 @pytest.mark.parametrize("cut", [1, 30, 60, -10, -1])
-def test_reply_in_two_parts_with_a_pause(cut: int) -> None:
-    def pause(session: Session, request: dict[str, Any]) -> None:
+def test_reply_in_two_parts(cut: int, monkeypatch: pytest.MonkeyPatch) -> None:
+    """The client reads the first part before the server sends the second."""
+    received = bytearray()
+    feed = connection.Framer.feed
+
+    def record_and_feed(framer: connection.Framer, chunk: bytes) -> list[Any]:
+        received.extend(chunk)
+        return feed(framer, chunk)
+
+    def in_two_parts(session: Session, request: dict[str, Any]) -> None:
         data = reply(request, {"rows": ROWS})
+        received.clear()
         session.send(data[:cut])
-        time.sleep(0.1)
+        wait_for(lambda: received == data[:cut], "the client has read the first part")
         session.send(data[cut:])
 
-    with ScriptedServer(responding(pause)) as peer:
+    monkeypatch.setattr(connection.Framer, "feed", record_and_feed)
+    with ScriptedServer(responding(in_two_parts)) as peer:
         assert select_names(peer) == ROWS
 
 
@@ -269,8 +281,8 @@ def test_silent_server() -> None:
     with ScriptedServer(silent_server) as peer:
         started = time.monotonic()
         with pytest.raises(errors.ConnectFailed, match="does not respond"):
-            select_names(peer, timeout=0.5)
-        assert time.monotonic() - started > 0.4
+            select_names(peer, timeout=EXPIRING_TIMEOUT)
+        assert time.monotonic() - started > EXPIRING_TIMEOUT - 0.1
 
 
 def test_hanging_servers_are_skipped() -> None:
@@ -306,16 +318,22 @@ def test_server_stops_responding() -> None:
 
 
 @pytest.mark.parametrize(
-    "garbage", [b"HTTP/1.1 400 Bad Request\r\n\r\n", b"\xff\xfe\x00{}", b"{{{{", b'[1] "x" 7 null {}']
+    ("garbage", "reason", "timeout"),
+    [
+        (b"HTTP/1.1 400 Bad Request\r\n\r\n", "it sent b'HTTP", TASK_TIMEOUT),
+        (b"\xff\xfe\x00{}", "it sent b'", TASK_TIMEOUT),
+        (b"{{{{", "does not respond", EXPIRING_TIMEOUT),  # the message may still continue
+        (b'[1] "x" 7 null {}', r"it sent b'\[1\]", TASK_TIMEOUT),
+    ],
 )
-def test_invalid_replies(garbage: bytes) -> None:
+def test_invalid_replies(garbage: bytes, reason: str, timeout: int) -> None:
     def script(session: Session) -> None:
         session.receive()
         session.send(garbage)
         session.receive()
 
-    with ScriptedServer(script) as peer, pytest.raises(errors.TaskError):
-        select_names(peer, timeout=0.5)
+    with ScriptedServer(script) as peer, pytest.raises(errors.TaskError, match=reason):
+        select_names(peer, timeout=timeout)
 
 
 @pytest.mark.parametrize(
@@ -442,4 +460,4 @@ def test_endless_messages_end_at_the_deadline() -> None:
         promptly(),
         pytest.raises(errors.ConnectFailed, match="accepts connections but"),
     ):
-        select_names(peer, timeout=1)
+        select_names(peer, timeout=EXPIRING_TIMEOUT)
