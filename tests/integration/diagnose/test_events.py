@@ -16,6 +16,7 @@ from ansible_collections.northbound.ovn.tests.support.fakes.resolver import Reso
 from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 Next = Callable[[], Awaitable[dict[str, str]]]
 
@@ -33,7 +34,7 @@ def watch(args: dict[str, Any], story: Callable[[Next], Awaitable[None]]) -> Non
     async def run() -> None:
         queue: asyncio.Queue[dict[str, str]] = asyncio.Queue()
         running = asyncio.create_task(source.main(queue, args))
-        told = asyncio.create_task(story(lambda: asyncio.wait_for(queue.get(), 20)))
+        told = asyncio.create_task(story(lambda: asyncio.wait_for(queue.get(), EVENT_TIMEOUT)))
         done, _pending = await asyncio.wait([running, told], return_when=asyncio.FIRST_COMPLETED)
         running.cancel()
         told.cancel()

@@ -20,6 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.repository_runs import Rep
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import nbctl, simulation
 from ansible_collections.northbound.ovn.tests.support.sandboxes import install
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 CONNECTS = [{"from": {"ports": ["web-1"]}, "to": {"ports": ["web-2"]}, "expect": "allow"}]
 
@@ -121,7 +122,7 @@ def test_chassis_that_stops_after_the_write_is_waited_for_once(site: Site, monke
     def wait_briefly(northbound: Client, *arguments: Any) -> int:
         waits.append(arguments)
         late_chassis(site.sb, "crashed", "192.0.2.201")
-        northbound.deadline = time.monotonic() + 2
+        northbound.deadline = time.monotonic() + EXPIRING_TIMEOUT
         return wait_for_others(northbound, *arguments)
 
     monkeypatch.setattr(change, "_PATIENCE", 1)

@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.fakes.resolver import by_n
 from ansible_collections.northbound.ovn.tests.support.hostile import CORES, Trap, play
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
-from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EXPIRING_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 PLUGINS = "ansible_collections.northbound.ovn.plugins.inventory"
@@ -147,7 +147,7 @@ def test_refusals(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) 
     given = options(southbound, ca)
     inventory(directory, {**given, "remotes": ["ssl:127.0.0.1"]}, fails="remotes: ")
     southbound.stop()
-    inventory(directory, {**given, "timeout": 1}, fails="chassis.ovn.yml: ")
+    inventory(directory, {**given, "timeout": EXPIRING_TIMEOUT}, fails="chassis.ovn.yml: ")
 
 
 @pytest.mark.slow

@@ -16,6 +16,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.programs import program
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 
 def _verify(host: Sandbox, sb: Ovsdb) -> str:
@@ -29,7 +30,7 @@ def _verify(host: Sandbox, sb: Ovsdb) -> str:
             "ovn_tls": False,
             "ovn_controller_sb_remotes": [],
         },
-        "module_defaults": {"northbound.ovn.controller_info": {"timeout": 3, "db": host.ovs.unix}},
+        "module_defaults": {"northbound.ovn.controller_info": {"timeout": EXPIRING_TIMEOUT, "db": host.ovs.unix}},
         "tasks": [{"ansible.builtin.include_role": {"name": "northbound.ovn.ovn_controller", "tasks_from": "verify"}}],
     }
     (host.directory / "play.yml").write_text(yaml.safe_dump([play]))

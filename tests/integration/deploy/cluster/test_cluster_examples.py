@@ -21,7 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.database_host import DB, D
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest, program
-from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 OLD, NEW = oldest_and_newest("ovn-nb")
@@ -101,7 +101,12 @@ def test_examples(hosts: list[DatabaseHost], directory: Path, ca: CertificateAut
     assert len(list((directory / "backups").glob("*.gz"))) == len(list((directory / "fetched").glob("*.gz"))) == 1
     assert (
         run(
-            program("ovsdb-client"), "-t", "5", "--no-leader-only", "get-schema-version", f"unix:{second.socket}", DB
+            program("ovsdb-client"),
+            f"--timeout={EVENT_TIMEOUT}",
+            "--no-leader-only",
+            "get-schema-version",
+            f"unix:{second.socket}",
+            DB,
         ).strip()
         == NEWEST
     )

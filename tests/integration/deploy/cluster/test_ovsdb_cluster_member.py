@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.database_host import DB, D
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas, suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 SCHEMA = schemas("ovn-nb")[0]
 Make = Callable[..., list[DatabaseHost]]
@@ -211,10 +212,10 @@ def test_follower_waits_and_names_the_leader(make: Make) -> None:
     gone = hosts[2].sid[:4]
     hosts[2].stop()
     assert absent(hosts[1], sid=gone, check=True)["changed"] is False
-    msg = absent(hosts[1], sid=gone, timeout=1, fails="cluster_error")["msg"]
+    msg = absent(hosts[1], sid=gone, timeout=EXPIRING_TIMEOUT, fails="cluster_error")["msg"]
     assert (
-        "is still in the cluster after 1 s. Only the leader can do this: run the task on all members, "
-        f"or on the host of {hosts[0].raft}"
+        f"is still in the cluster after {EXPIRING_TIMEOUT} s. Only the leader can do this: "
+        f"run the task on all members, or on the host of {hosts[0].raft}"
     ) in msg
     assert len(servers(hosts[0])) == 3
 
@@ -264,7 +265,7 @@ def test_no_removal_without_a_majority(make: Make) -> None:
     wait_for(lambda: not hosts[0].leads, "the leader has stepped down")
     assert (
         "The cluster has no leader: a majority of its 3 servers must be running"
-        in absent(hosts[0], sid=gone, timeout=1, fails="cluster_error")["msg"]
+        in absent(hosts[0], sid=gone, timeout=EXPIRING_TIMEOUT, fails="cluster_error")["msg"]
     )
     assert "this member has no leader" in absent(hosts[0], leave=True, fails="cluster_error")["msg"]
     assert len(servers(hosts[0])) == 3

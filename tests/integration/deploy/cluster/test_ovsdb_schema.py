@@ -20,6 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.project.derived_schemas im
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 from ansible_collections.northbound.ovn.tests.support.scratch import daemons_in
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 OLD, NEW = oldest_and_newest("ovn-nb")
 # The errors of ovsdb-client while other members convert the database. Only every fourth command for the host's server
@@ -60,9 +61,8 @@ def convert(host: DatabaseHost, to: Path = NEW, **args: Any) -> Result:
 
 
 def has(host: DatabaseHost) -> str:
-    return run(
-        program("ovsdb-client"), "-t", "5", "--no-leader-only", "get-schema-version", f"unix:{host.socket}", DB
-    ).strip()
+    client = [program("ovsdb-client"), f"--timeout={EVENT_TIMEOUT}", "--no-leader-only"]
+    return run(*client, "get-schema-version", f"unix:{host.socket}", DB).strip()
 
 
 @pytest.fixture(name="temporary")

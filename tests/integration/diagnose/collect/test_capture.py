@@ -28,6 +28,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 NETWORK = """
 ls-add public -- lsp-add public public-net -- lsp-set-type public-net localnet -- lsp-set-addresses public-net unknown
@@ -329,7 +330,7 @@ def test_interrupted(lab: Lab, how: str) -> None:
         else:
             lab.host.run("ip", "link", "delete", how)
             assert "unplugged is down or gone" in module.stdout.read().decode()
-        module.wait(60)
+        module.wait(EVENT_TIMEOUT)
 
 
 @pytest.mark.nightly

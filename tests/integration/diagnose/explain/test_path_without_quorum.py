@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.process import run, wait_f
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT, EXPIRING_TIMEOUT
 
 NETWORK = """
 ls-add web
@@ -86,5 +86,5 @@ def test_members_fail(directory: Path) -> None:
             )
             assert "recover_quorum" in result["faults"][0]["remedy"]
             assert result["answered_by"] == "simulation"
-        ask(80, fails="no suitable server", without_quorum=False, timeout=1)
+        ask(80, fails="no suitable server", without_quorum=False, timeout=EXPIRING_TIMEOUT)
         ask(80, fails="cannot connect", remotes=[sb.members[1].remote])

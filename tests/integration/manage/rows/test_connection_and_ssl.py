@@ -228,18 +228,18 @@ def _listener(request: pytest.FixtureRequest, directory: Path) -> Iterator[tuple
     server.stop()
 
 
-def _serves(remote: str, options: dict[str, Any]) -> bool:
-    result = run_module(
-        "connection", {**options, "remotes": [remote], "target": "ptcp:1", "state": "absent", "timeout": 2}, fails=None
-    )
-    return not result.get("failed")
+def _failure(remote: str, options: dict[str, Any]) -> str:
+    """Return why a task cannot use a remote, or an empty string."""
+    task = {**options, "remotes": [remote], "target": "ptcp:1", "state": "absent"}
+    result = run_module("connection", task, fails=None)
+    return str(result["msg"]) if result.get("failed") else ""
 
 
 def test_server_uses_the_connections(listener: tuple[Ovsdb, dict[str, Any]]) -> None:
     server, where = listener
     port = free_port()
     run_module("connection", {**where, "target": f"ptcp:{port}:127.0.0.1"})
-    wait_for(lambda: _serves(f"tcp:127.0.0.1:{port}", where), "the server listens")
+    wait_for(lambda: not _failure(f"tcp:127.0.0.1:{port}", where), "the server listens")
     # the task updates the connection that it uses, which does not interrupt it
     through = {**where, "remotes": [f"tcp:127.0.0.1:{port}"]}
     assert (
@@ -256,7 +256,7 @@ def test_server_uses_the_connections(listener: tuple[Ovsdb, dict[str, Any]]) -> 
     assert (
         run_module("connection", {**through, "target": f"ptcp:{port}:127.0.0.1", "state": "absent"})["changed"] is True
     )
-    wait_for(lambda: not _serves(f"tcp:127.0.0.1:{port}", where), "the server no longer listens")
+    wait_for(lambda: "refused" in _failure(f"tcp:127.0.0.1:{port}", where), "the server no longer listens")
     assert server.rows("Connection") == []
 
 
@@ -266,9 +266,9 @@ def test_server_uses_the_tls_files(listener: tuple[Ovsdb, dict[str, Any]], ca: C
     run_module("ssl", {**where, **{f"server_{name}": path for name, path in files.items()}})
     run_module("connection", {**where, "target": f"pssl:{port}:127.0.0.1"})
     client = {**where, **ca.identity("client").options()}
-    wait_for(lambda: _serves(f"ssl:127.0.0.1:{port}", client), "the server listens")
+    wait_for(lambda: not _failure(f"ssl:127.0.0.1:{port}", client), "the server listens")
     stranger = {**where, **CertificateAuthority(server.directory, "stranger").identity("client").options()}
-    assert not _serves(f"ssl:127.0.0.1:{port}", stranger)
+    assert "certificate verify failed" in _failure(f"ssl:127.0.0.1:{port}", stranger)
     # a task can have its own TLS files and those for the row
     through = {**client, "remotes": [f"ssl:127.0.0.1:{port}"]}
     assert run_module("ssl", {**through, "server_certificate": files["certificate"]})["changed"] is False

@@ -15,6 +15,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows import
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 
 def _nested(depth: int) -> Any:
@@ -95,10 +96,10 @@ def test_timeout_ends_the_work_of_the_module(nb: Ovsdb, monkeypatch: pytest.Monk
         while time.process_time() < end:
             pass
 
-    task = {"remotes": nb.remotes, "document": {"address_sets": [{"name": "admins"}]}, "timeout": 1}
+    task = {"remotes": nb.remotes, "document": {"address_sets": [{"name": "admins"}]}}
     with monkeypatch.context() as slow:
         slow.setattr(Problems, "raise_if_any", compute)
-        result = run_module("topology", task, fails="timeout")
+        result = run_module("topology", {**task, "timeout": EXPIRING_TIMEOUT}, fails="timeout")
     assert result["failure"]["code"] == "timeout", result
     assert "increase the timeout" in result["msg"]
     assert nb.rows("Address_Set") == []

@@ -16,6 +16,7 @@ from ansible_collections.northbound.ovn.tests.support.process import Daemon, wai
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas, suites
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 
 @pytest.fixture(params=suites())
@@ -314,7 +315,9 @@ def test_followers_and_relays(directory: Path) -> None:
         for remote in (follower.remote, f"unix:{socket}"):
             assert run_module("chassis_info", {"remotes": [remote]})["chassis"] == []
             refused = run_module(
-                "chassis_info", {"remotes": [remote], "leader_only": True, "timeout": 5}, fails="not_leader"
+                "chassis_info",
+                {"remotes": [remote], "leader_only": True, "timeout": EXPIRING_TIMEOUT},
+                fails="not_leader",
             )
             assert refused["failure"]["code"] == "not_leader"
     finally:
@@ -323,6 +326,6 @@ def test_followers_and_relays(directory: Path) -> None:
 
 
 def test_wrong_database(nb: Ovsdb) -> None:
-    result = run_module("chassis_info", {"remotes": nb.remotes, "timeout": 3}, fails="connect_failed")
+    result = run_module("chassis_info", {"remotes": nb.remotes}, fails="connect_failed")
     assert result["failure"]["code"] == "connect_failed"
     assert "OVN_Southbound" in result["msg"]

@@ -10,7 +10,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound import running_chassis
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.wait import incremented
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
@@ -35,20 +38,33 @@ def _site(request: pytest.FixtureRequest, directory: Path) -> Iterator[Site]:
 
 def remove(site: Site, name: str, **how: Any) -> Result:
     """Run the module, also on a chassis that has just reported."""
-    args = {key: how.pop(key) for key in ("min_age", "release_ports", "timeout") if key in how}
-    remotes = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "timeout": 6}
+    args = {key: how.pop(key) for key in ("min_age", "release_ports") if key in how}
+    remotes = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}
     return run_module("stale_chassis", {"name": name, "min_age": 0, **remotes, **args}, **how)
 
 
+def shorten_the_wait_for_reports(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let tasks wait only briefly for a stopped chassis, counted from when the Southbound has their request."""
+
+    def incremented_in_the_southbound(*arguments: Any) -> int:
+        nb_cfg = incremented(*arguments)
+        wait_for(lambda: site.sb.row("SB_Global")["nb_cfg"] >= nb_cfg, "ovn-northd has updated the Southbound")
+        return nb_cfg
+
+    monkeypatch.setattr(running_chassis, "incremented", incremented_in_the_southbound)
+    monkeypatch.setattr(running_chassis, "WAIT_SHARE", 1 / TASK_TIMEOUT)
+
+
 @pytest.mark.slow
-def test_remove_only_stopped_chassis(site: Site) -> None:
+def test_remove_only_stopped_chassis(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     before = site.sb.stamp()
     for check in (True, False):
         assert "hv2 last reported" in remove(site, "hv2", min_age=600, check=check, fails="conflict")["msg"]
         assert "hv2 still has ports: web-1" in remove(site, "hv2", check=check, fails="conflict")["msg"]
     assert site.sb.stamp() == before
-    assert "hv1 is still running" in remove(site, "hv1", timeout=TASK_TIMEOUT, fails="conflict")["msg"]
+    assert "hv1 is still running" in remove(site, "hv1", fails="conflict")["msg"]
 
+    shorten_the_wait_for_reports(site, monkeypatch)
     predicted = remove(site, "hv2", release_ports=True, check=True)
     assert len(site.sb.rows("Chassis")) == 2
     done = remove(site, "hv2", release_ports=True)
@@ -61,10 +77,11 @@ def test_remove_only_stopped_chassis(site: Site) -> None:
         assert remove(site, "hv2", check=check)["changed"] is False
 
 
-def test_partly_removed_chassis(site: Site) -> None:
+def test_partly_removed_chassis(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """Only the row in Chassis was deleted. Tasks that wait for all chassis still wait for this one."""
     late_chassis(site.sb, "hv3")
     site.sb.transact({"op": "delete", "table": "Chassis", "where": [["name", "==", "hv3"]]})
+    shorten_the_wait_for_reports(site, monkeypatch)
     assert remove(site, "hv3")["diff"]["before"] == {"Chassis_Private": "hv3"}
     assert sorted(row["name"] for row in site.sb.rows("Chassis_Private")) == ["hv1", "hv2"]
 

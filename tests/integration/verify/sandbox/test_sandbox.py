@@ -28,7 +28,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.san
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.sandboxes import running_sandbox, site
-from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT, TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traffic.frames import ends, packet
 
 ROUTER = {"type": "router", "addresses": ["router"]}
@@ -97,7 +97,7 @@ def arrives(running: Sandbox, sender: str, data: bytes, mark: bytes) -> tuple[st
     The host outside answers a request for its address.
     """
     running.wire.send(sender, data)
-    for port, found in running.wire.receive(time.monotonic() + 10):
+    for port, found in running.wire.receive(time.monotonic() + EVENT_TIMEOUT):
         if mark in found:
             return port, ends(found)
         kind, request = found[12:18], found[18:]  # after the tag of the VLAN
@@ -160,7 +160,7 @@ def test_broadcast() -> None:
     with running_sandbox(list(suites())[-1], document, names) as (running, dummy, _layout):
         running.wire.send("vm0", frame(b"everybody", destination="10.1.0.255", destination_mac="ff:ff:ff:ff:ff:ff"))
         waiting = set(names[1:])
-        for port, found in running.wire.receive(time.monotonic() + 30):
+        for port, found in running.wire.receive(time.monotonic() + EVENT_TIMEOUT):
             if b"everybody" in found:
                 waiting.remove(port)
             if not waiting:

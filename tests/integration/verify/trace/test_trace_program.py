@@ -16,6 +16,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_p
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build, nbctl, ovn_trace
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT, TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 NEWEST = list(suites())[-1]
@@ -90,10 +91,10 @@ def _script(directory: Path, text: str) -> str:
 @pytest.mark.parametrize(
     ("script", "timeout", "code", "words"),
     [
-        ("exec sleep 600", 2, "timeout", ("did not finish in time", "raise timeout")),
-        ("echo it broke >&2; exit 3", 60, "trace_failed", ("exit code 3", "it broke")),
-        ("echo 'unknown datapath \"x\"'", 60, "trace_failed", ('unknown datapath "x"',)),
-        ("exit 0", 60, "trace_failed", ("has written no output",)),
+        ("exec sleep 600", EXPIRING_TIMEOUT, "timeout", ("did not finish in time", "raise timeout")),
+        ("echo it broke >&2; exit 3", TASK_TIMEOUT, "trace_failed", ("exit code 3", "it broke")),
+        ("echo 'unknown datapath \"x\"'", TASK_TIMEOUT, "trace_failed", ('unknown datapath "x"',)),
+        ("exit 0", TASK_TIMEOUT, "trace_failed", ("has written no output",)),
     ],
 )
 def test_ovn_trace_fails(
