@@ -23,7 +23,7 @@
       ansible.builtin.import_tasks: tasks/reachable.yml
 
     - name: Read the gateways and their next hops
-      northbound.ovn.internal_health_info:
+      northbound.ovn.internal_host_info:
         round: gateways
         durations: &durations
           ovn_health_timeout: "{{ ovn_health_timeout | default(60) }}"
@@ -39,7 +39,7 @@
   vars_files: [vars/chassis.yml]
   tasks:
     - name: Test the uplinks of the present and the next gateways
-      northbound.ovn.internal_health_info:
+      northbound.ovn.internal_host_info:
         round: takeover
         durations: *durations
       register: __ovn_health_takeover

@@ -8,24 +8,24 @@
   become: true
   gather_facts: false
   module_defaults:
-    northbound.ovn.internal_health_info:
+    northbound.ovn.internal_host_info:
       durations:
         ovn_health_timeout: "{{ ovn_health_timeout | default(60) }}"
         ovn_health_backup_age: "{{ ovn_health_backup_age | default('2d') }}"
   tasks:
     - name: Read the state of each host
-      northbound.ovn.internal_health_info:
+      northbound.ovn.internal_host_info:
         round: first
       register: __ovn_health_first
 
     - name: Read the databases, and send test packets through the tunnels
-      northbound.ovn.internal_health_info:
+      northbound.ovn.internal_host_info:
         round: second
       register: __ovn_health_second
       when: __ovn_health_first.incomplete is undefined
 
     - name: Count the test packets, and test the uplinks of the gateways
-      northbound.ovn.internal_health_info:
+      northbound.ovn.internal_host_info:
         round: third
       register: __ovn_health_third
       when: __ovn_health_second is not skipped and __ovn_health_second.incomplete is undefined

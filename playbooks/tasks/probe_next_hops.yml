@@ -1,7 +1,7 @@
 ---
 # The last step of the apply playbook, whose module_defaults it uses. No sandbox knows the physical network.
 - name: Probe the old and the new next hops from the chassis
-  northbound.ovn.internal_health_info:
+  northbound.ovn.internal_host_info:
     observe: [{name: uplinks, arguments: {queries: "{{ item.queries }}"}}]
     private_key: "{{ hostvars[item.host].ovn_tls_private_key | default('/etc/ovn/tls/key.pem') }}"
     certificate: "{{ hostvars[item.host].ovn_tls_certificate | default('/etc/ovn/tls/cert.pem') }}"

@@ -14,6 +14,6 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 def observed(site: Site, *names: str) -> dict[str, Any]:
     """Return the variables of the central host after these queries."""
     options = {"nb_socket": site.nb.unix, "sb_socket": site.sb.unix, "observe": [{"name": name} for name in names]}
-    result = run_module("internal_health_info", options)
+    result = run_module("internal_host_info", options)
     assert [query for query in result["observed"].values() if "msg" in query] == []
     return {"__ovn_health_second": result}

@@ -47,7 +47,7 @@ class HostRounds:
 
     :param variables: those of the task.
     :param settings: the same with their templates evaluated.
-    :param durations: the option of internal_health_info.
+    :param durations: the option of internal_host_info.
     :param number: identifies the test packets of this run.
     """
 

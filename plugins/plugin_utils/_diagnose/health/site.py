@@ -174,7 +174,7 @@ class CheckedSite:
         self.advertised_prefixes = parse_query(advertised.values(), "tables", parse_advertised_prefixes)
 
     def _observed(self, host: str, name: str) -> Optional[Result]:
-        """Return an observation of internal_health_info. A play can also register it alone, as `__ovn_health_NAME`."""
+        """Return an observation of internal_host_info. A play can also register it alone, as `__ovn_health_NAME`."""
         if self._observations[host]:
             return self._observations[host].get(name)
         result: Optional[Result] = self.inventory.variables[host].get(f"__ovn_health_{name}")

@@ -55,7 +55,7 @@ def _queries(hop: Result, is_check: bool) -> list[HopQuery]:
 def judge_next_hops(hops: Sequence[Result], results: Sequence[Result]) -> HopVerdicts:
     """An uplink would go dead if its old next hop answers, and its new one ignores the same requests.
 
-    :param results: those of the `internal_health_info` module on the chassis.
+    :param results: those of the `internal_host_info` module on the chassis.
     """
     verdicts = HopVerdicts([], [], [])
     answering = []

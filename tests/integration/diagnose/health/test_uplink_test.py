@@ -45,7 +45,7 @@ def configure(host: Sandbox, command: str) -> None:
 
 def ask(host: Sandbox, *queries: HopQuery) -> list[HopReply]:
     observation = {"name": "uplinks", "arguments": {"queries": [query._asdict() for query in queries]}}
-    result = host.module("internal_health_info", {"observe": [observation]})["observed"]["uplinks"]
+    result = host.module("internal_host_info", {"observe": [observation]})["observed"]["uplinks"]
     return [HopReply(**result["replies"][query.key]) for query in queries]
 
 

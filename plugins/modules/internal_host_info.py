@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 DOCUMENTATION = r"""
-module: internal_health_info
+module: internal_host_info
 short_description: "Internal: Observe a host for a health check"
 version_added: 1.0.0
 description:
@@ -67,7 +67,7 @@ options:
 
 EXAMPLES = r"""
 - name: Read the state of each host
-  northbound.ovn.internal_health_info:
+  northbound.ovn.internal_host_info:
     round: first
     durations: {ovn_health_timeout: 60, ovn_health_backup_age: 2d}
   register: __ovn_health_first

@@ -21,7 +21,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import T
 
 
 class ActionModule(TimeLimitedAction):
-    """The `internal_health_info` action plugin."""
+    """The `internal_host_info` action plugin."""
 
     def run(self, tmp: Any = None, task_vars: dict[str, Any] | None = None) -> dict[str, Any]:
         """Choose the observations, and run the module. The report tells why a host has none, so that is no failure."""
