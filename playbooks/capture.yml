@@ -54,8 +54,10 @@
           when: inventory_hostname != __ovn_reachable | first
 
         - name: Read the port of the container
-          northbound.ovn.internal_container_info:
-            names: ["{{ __ovn_capture_name.split(':') | last }}"]
+          northbound.ovn.internal_host_info:
+            name: containers
+            arguments:
+              names: ["{{ __ovn_capture_name.split(':') | last }}"]
           register: __ovn_capture_containers
           loop: "{{ __ovn_capture_runtime }}"
           delegate_to: "{{ item }}"

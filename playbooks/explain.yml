@@ -39,8 +39,10 @@
       register: __ovn_explain_checked
 
     - name: Read the ports of the containers
-      northbound.ovn.internal_container_info:
-        names: "{{ __ovn_containers[item] }}"
+      northbound.ovn.internal_host_info:
+        name: containers
+        arguments:
+          names: "{{ __ovn_containers[item] }}"
       delegate_to: "{{ item }}"
       loop: "{{ __ovn_containers | list }}"
       timeout: "{{ __ovn_explain_checked.timeout }}"

@@ -20,8 +20,10 @@
   ignore_unreachable: true
   tasks:
     - name: Read the connections until ovn_record_connections_seconds have passed
-      northbound.ovn.internal_conntrack_info:
-        seconds: "{{ ovn_record_connections_seconds | default(60) }}"
+      northbound.ovn.internal_host_info:
+        name: connections
+        arguments:
+          seconds: "{{ ovn_record_connections_seconds | default(60) }}"
       register: __ovn_tracked
       no_log: true
       failed_when: false # the summary lists the host

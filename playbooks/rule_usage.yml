@@ -20,10 +20,11 @@
   ignore_unreachable: true
   vars_files: [vars/databases.yml]
   module_defaults:
-    northbound.ovn.internal_rule_usage_info: "{{ __ovn_names_identity }}"
+    northbound.ovn.internal_host_info: "{{ __ovn_names_identity }}"
   tasks:
     - name: Count the packets of each rule
-      northbound.ovn.internal_rule_usage_info:
+      northbound.ovn.internal_host_info:
+        name: rule_usage
       register: __ovn_usage
       failed_when: false # the summary lists the host
       timeout: 90

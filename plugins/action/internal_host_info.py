@@ -2,7 +2,7 @@
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Run one round of a health check on a host, within a time limit. The module of the same name has the documentation."""
+"""Run the module of the same name, which has the documentation. A round of a health check gets a time limit."""
 
 from __future__ import annotations
 

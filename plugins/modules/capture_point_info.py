@@ -34,7 +34,8 @@ options:
     type: str
     required: true
   containers:
-    description: Results of M(northbound.ovn.internal_container_info) by host. O(port) can then be V(HOST:CONTAINER).
+    description: Containers by host, as in O(northbound.ovn.path_info#module:containers). O(port) can then be
+      V(HOST:CONTAINER).
     type: dict
     default: {}
   nb_remotes:

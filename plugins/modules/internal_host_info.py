@@ -2,46 +2,45 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Make the observations of a health check on one host."""
+"""Make observations on one host."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: internal_host_info
-short_description: "Internal: Observe a host for a health check"
+short_description: "Internal: Observe a host for a playbook"
 version_added: 1.0.0
 description:
-  - Reads the daemons, certificates and databases of a host, and sends test packets through its tunnels and uplinks. The
-    playbook C(northbound.ovn.health) runs the module, and evaluates the results.
-  - The task does not fail for a host that is unreachable or frozen. Later rounds skip this host.
+  - Reads the daemons, certificates, databases, containers and traffic of a host, and tests its tunnels and uplinks.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
+  - northbound.ovn._internal
   - northbound.ovn._attributes
   - northbound.ovn._attributes.info
 options:
+  name:
+    description: A single observation. Its result, or its failure, is that of the task.
+    type: str
+  arguments:
+    description: Arguments of the observation O(name).
+    type: dict
+    default: {}
+  observe:
+    description: Several observations, in order. One that fails does not fail the task.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      name: {description: Name of the observation., type: str, required: true}
+      arguments: {description: Its arguments., type: dict, default: {}}
   round:
-    description: The round of the check. The controller derives the other options from it, from the inventory, and from
-      the registered results of earlier rounds. V(gateways) and V(takeover) test the uplinks before a drain.
+    description: Round of a health check or a drain, for which the action plugin sets O(observe) and the TLS files.
     type: str
     choices: [first, second, third, gateways, takeover]
   durations:
     description: With O(round), the values of C(ovn_health_timeout) and C(ovn_health_backup_age).
     type: dict
-  observe:
-    description: The observations, in their order.
-    type: list
-    elements: dict
-    default: []
-    suboptions:
-      name:
-        description: The key of the result in RV(observed).
-        type: str
-        required: true
-      arguments:
-        description: What this observation needs to know.
-        type: dict
-        default: {}
   db:
     description: Address of the local Open vSwitch database.
     type: str
@@ -66,25 +65,24 @@ options:
 """
 
 EXAMPLES = r"""
-- name: Read the state of each host
+- name: Find the switch ports of a container
   northbound.ovn.internal_host_info:
-    round: first
-    durations: {ovn_health_timeout: 60, ovn_health_backup_age: 2d}
-  register: __ovn_health_first
+    name: containers
+    arguments: {names: [web]}
 """
 
 RETURN = r"""
 observed:
   description: The result of each observation by its name. One that has failed has the reason in C(msg).
-  returned: always
+  returned: without O(name)
   type: dict
 incomplete:
-  description: Whether the module could not run on the host.
-  returned: if that is so
+  description: Whether the module could not run on the host. Later rounds skip this host.
+  returned: with O(round), after a failure
   type: bool
 silent:
   description: Whether the host is unreachable, or has not finished in time.
-  returned: if that is so
+  returned: with O(round), after a failure
   type: bool
 """
 
@@ -102,6 +100,8 @@ def main() -> None:
     """Run the module."""
     observation = {"name": {"type": "str", "required": True}, "arguments": {"type": "dict", "default": {}}}
     spec = {
+        "name": {"type": "str"},
+        "arguments": {"type": "dict", "default": {}},
         "round": {"type": "str", "choices": ["first", "second", "third", "gateways", "takeover"]},
         "durations": {"type": "dict"},
         "observe": {"type": "list", "elements": "dict", "default": [], "options": observation},
@@ -113,7 +113,11 @@ def main() -> None:
         "ca_cert": {"type": "path"},
     }
     module = start(spec, libraries=())
-    guarded(module, HostObserver(module).observe)
+    observer = HostObserver(module)
+    if module.params["name"]:
+        guarded(module, observer.observe_one)
+    else:
+        guarded(module, observer.observe)
 
 
 if __name__ == "__main__":

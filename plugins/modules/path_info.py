@@ -51,7 +51,11 @@ options:
     required: true
   containers:
     description:
-      - Results of M(northbound.ovn.internal_container_info) by host. O(from) and O(to) can then be V(HOST:CONTAINER).
+      - Containers by host, as the C(explain) playbook finds them. O(from) and O(to) can then be V(HOST:CONTAINER).
+      - >-
+        Each value is a dictionary such as C({containers: [{name: web, exists: true, pid: 4711, ports: [web-1]}]}).
+        C(ports) lists the container's logical switch ports.
+        A stopped container also needs its C(runtime), and its C(pid) is V(null).
     type: dict
     default: {}
   protocol:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module internal_rule_usage_info counts the real packets of each rule."""
+"""internal_host_info counts the real packets of each rule."""
 
 from __future__ import annotations
 
@@ -50,7 +50,8 @@ def test_used_and_unused_acl(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
         names = {row["_uuid"][1][:8]: row["name"] for row in nb.rows("ACL")}
 
         def usage() -> tuple[dict[str, int], object]:
-            result = host.module("internal_rule_usage_info", {"log": str(host.directory / "ovn-controller.out")})
+            arguments = {"log": str(host.directory / "ovn-controller.out")}
+            result = host.module("internal_host_info", {"name": "rule_usage", "arguments": arguments})
             assert not result["changed"]
             return {names[rule]: count["packets"] for rule, count in result["rules"].items() if rule in names}, result[
                 "senders"

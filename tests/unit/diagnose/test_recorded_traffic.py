@@ -14,11 +14,10 @@ from ansible_collections.northbound.ovn.plugins.filter.expectations_from_connect
 )
 from ansible_collections.northbound.ovn.plugins.filter.groups_from_connections import groups_from_connections
 from ansible_collections.northbound.ovn.plugins.filter.security_groups import security_groups
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.conntrack import (
     PEERS,
     TrackedConnection,
-    UnreadableConntrack,
     condensed,
     connections,
     record,
@@ -119,7 +118,7 @@ def test_port_scan() -> None:
 
 
 def test_silent_daemon() -> None:
-    with pytest.raises(UnreadableConntrack, match="ct-zone-list: no such file"):
+    with pytest.raises(TaskError, match="ct-zone-list' failed: no such file"):
         record(lambda _command: (1, "", "no such file"), 0, 1)
 
 

@@ -13,7 +13,8 @@ from datetime import datetime, timezone
 from itertools import islice
 from typing import Any, NamedTuple
 
-from ..._base.program.run import Run
+from ..._base.errors import TaskError
+from ..._base.program.run import Run, run_checked
 from .conntrack_table import is_zone_of_port
 
 PEERS = 1000  # addresses that are listed for the same service
@@ -73,12 +74,11 @@ class TrackedConnections(dict[TrackedConnection, Times]):
                 counts.update(limits.keys())
 
 
-class UnreadableConntrack(Exception):
-    """A daemon does not tell its connections."""
-
-
 def record(run: Run, seconds: float, interval: float) -> tuple[TrackedConnections, float]:
-    """Read the connections until the time is over, and return them with the longest pause between two readings."""
+    """Read the connections until the time is over, and return them with the longest pause between two readings.
+
+    Open vSwitch forgets a closed TCP connection after 10 to 120 seconds, so a longer pause can miss short ones.
+    """
     end = time.monotonic() + seconds
     longest = 0.0
     recorded = TrackedConnections()
@@ -112,10 +112,11 @@ def _tracked(run: Run) -> Iterator[TrackedConnection]:
 
 
 def _output(run: Run, command: list[str]) -> str:
-    code, out, error = run(command)
-    if code:
-        raise UnreadableConntrack(f"{' '.join(command)}: {error.strip() or out.strip()}")
-    return out
+    try:
+        return run_checked(run, command, TaskError)
+    except TaskError as e:
+        e.remedy = "Open vSwitch and ovn-controller must run on this host, and the task needs root"
+        raise
 
 
 def connections(text: str, zones: Mapping[str, str]) -> Iterator[TrackedConnection]:

@@ -43,7 +43,7 @@ class ExplainRun:
 
     :param readers: the hosts that are asked in turn.
     :ivar reader: the last one that was asked, `question` its checked question, and `result` its result of path_info.
-    :ivar attempts: the results of path_info, and `containers` those of internal_container_info, by host.
+    :ivar attempts: the results of path_info, and `containers` those of internal_host_info, by host.
     """
 
     def __init__(self, readers: Sequence[str], reported: Reported) -> None:

@@ -69,7 +69,7 @@ def capture_host(
 
     :param hosts: of the inventory, by the names of their chassis.
     :param central: the host on which the module capture_point_info has returned `point`.
-    :param containers: the result of the module internal_container_info, by host.
+    :param containers: the result of the module internal_host_info, by host.
     """
     for asked, result in (*containers.items(), (central, point)):
         if has_failed(result):

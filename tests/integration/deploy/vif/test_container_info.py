@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""internal_container_info with the answers of container runtimes. The scenario workloads has real containers."""
+"""internal_host_info with the answers of container runtimes. The scenario workloads has real containers."""
 
 from __future__ import annotations
 
@@ -59,7 +59,9 @@ def test_runtimes(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     runtimes.mkdir()
 
     def ask(name: str = "web", fails: str = "") -> dict[str, object]:
-        result = run_module("internal_container_info", {"db": ovs.unix, "names": [name]}, fails=fails)
+        result = run_module(
+            "internal_host_info", {"db": ovs.unix, "name": "containers", "arguments": {"names": [name]}}, fails=fails
+        )
         return result if fails else result["containers"][0]
 
     path = os.environ["PATH"]

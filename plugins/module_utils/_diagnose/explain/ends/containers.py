@@ -13,7 +13,7 @@ from ...._base.text import few
 from ...._ovn.graph.ports import Network, is_address
 from .errors import HostFailed
 
-Hosts = Mapping[str, Mapping[str, Any]]  # the results of the module internal_container_info, by host
+Hosts = Mapping[str, Mapping[str, Any]]  # the module option `containers`
 
 
 def port_of(hosts: Hosts, network: Network, option: str, name: str) -> str:
