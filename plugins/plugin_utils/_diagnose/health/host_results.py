@@ -19,7 +19,7 @@ from .task_results import Result
 
 
 class DaemonState(NamedTuple):
-    """A daemon in the result of internal_daemon_info.
+    """A daemon in the `daemons` observation.
 
     :param fault: why it does not respond, unless it is running.
     """
@@ -58,7 +58,7 @@ class WaitingSettings(NamedTuple):
 
 
 class DaemonInfo(NamedTuple):
-    """The result of internal_daemon_info."""
+    """The `daemons` observation."""
 
     daemons: dict[str, DaemonState]
     waiting: list[WaitingSettings]

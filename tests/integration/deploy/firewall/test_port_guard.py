@@ -154,8 +154,8 @@ class Host:
         return done.stdout + done.stderr
 
     def unguarded(self) -> bool:
-        """Return what internal_daemon_info reports about the rules."""
-        return bool(self._run("internal_daemon_info", {"args": {}})["unguarded"])
+        """Return what the health check reports about the rules."""
+        return bool(self._run("internal_host_info", {"args": {"name": "daemons"}})["unguarded"])
 
     def _run(self, module: str, task: dict[str, Any]) -> dict[str, Any]:
         argv = [*self.enter, sys.executable, "-c", _RUN, module, str(self.file)]

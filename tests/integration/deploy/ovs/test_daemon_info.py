@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The module internal_daemon_info on a real hypervisor, and with an ovn-northd whose program was replaced."""
+"""The state of the daemons on a real hypervisor, and with an ovn-northd whose program was replaced."""
 
 from __future__ import annotations
 
@@ -32,9 +32,8 @@ def test_chassis(host: Sandbox, sb: Ovsdb) -> None:
     ahead = datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(hours=1)
 
     def info() -> Result:
-        return host.module(
-            "internal_daemon_info", {"directory": str(host.directory), "now": ahead.strftime("%Y-%m-%dT%H:%M:%S.%f")}
-        )
+        arguments = {"directory": str(host.directory), "now": ahead.strftime("%Y-%m-%dT%H:%M:%S.%f")}
+        return host.module("internal_host_info", {"name": "daemons", "arguments": arguments})
 
     wait_for(lambda: info()["daemons"]["ovn-controller"]["status"] == "connected", "ovn-controller is connected")
     found = info()
@@ -73,20 +72,22 @@ def test_replaced_program(directory: Path, nb: Ovsdb, sb: Ovsdb, monkeypatch: py
     northd = Daemon(command, directory, "northd", pidfile.exists)
     try:
         commands = {"ovn-northd": [*command[:-1], "--n-threads=4"], "ovn-ic": ["ovn-ic"]}
-        args = {"db": f"unix:{directory}/none", "directory": str(directory / "none"), "commands": commands}
+        args = {"commands": commands}
         wait_for(
             lambda: run_module("internal_daemon_info", args)["daemons"]["ovn-northd"]["status"] == "active",
             "ovn-northd is active",
         )
         found = run_module("internal_daemon_info", args)
-        assert (found["system_id"], found["encap_ips"], found["clock"], found["disk_free"]) == (None, [], None, None)
+        missing = {"db": f"unix:{directory}/none", "arguments": {"directory": str(directory / "none")}}
+        host = run_module("internal_host_info", {"name": "daemons", **missing})
+        assert (host["system_id"], host["encap_ips"], host["clock"], host["disk_free"]) == (None, [], None, None)
         assert found["daemons"]["ovn-northd"]["replaced"] is False
         wait_for(
             lambda: run_module("internal_daemon_info", args)["daemons"]["ovn-northd"]["disconnected"] == [],
             "ovn-northd is connected",
         )
         assert found["others"] == {"ovn-northd": ["--n-threads=4", command[-1]]}
-        assert run_module("internal_daemon_info", {**args, "commands": {"ovn-northd": command}})["others"] == {}
+        assert run_module("internal_daemon_info", {"commands": {"ovn-northd": command}})["others"] == {}
         shutil.copy2(copy, directory / "new")
         (directory / "new").replace(copy)
         assert run_module("internal_daemon_info", args)["daemons"]["ovn-northd"]["replaced"] is True
@@ -95,7 +96,8 @@ def test_replaced_program(directory: Path, nb: Ovsdb, sb: Ovsdb, monkeypatch: py
 
 
 def test_invalid_time() -> None:
-    assert "write it as" in run_module("internal_daemon_info", {"now": "noon"}, fails="invalid_value")["msg"]
+    options = {"name": "daemons", "arguments": {"now": "noon"}}
+    assert "write it as" in run_module("internal_host_info", options, fails="invalid_value")["msg"]
 
 
 def test_northd_without_its_northbound(directory: Path, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -109,10 +111,9 @@ def test_northd_without_its_northbound(directory: Path, sb: Ovsdb, monkeypatch: 
     ]
     northd = Daemon(command, directory, "northd", pidfile.exists)
     try:
-        args = {"db": f"unix:{directory}/none"}
         wait_for(
             lambda: (
-                run_module("internal_daemon_info", args)["daemons"]["ovn-northd"].get("disconnected")
+                run_module("internal_daemon_info", {})["daemons"]["ovn-northd"].get("disconnected")
                 == ["OVN_Northbound"]
             ),
             "only one connection is missing",

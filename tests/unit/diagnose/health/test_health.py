@@ -75,7 +75,7 @@ def member(name: str, host: str) -> Row:
 
 
 def daemons(host: str) -> Row:
-    """Return the result of internal_daemon_info."""
+    """Return the `daemons` observation."""
     silent = {"running": False, "release": None, "replaced": False, "status": None}
     running = {"running": True, "release": "25.03.0", "replaced": False, "status": "connected"}
     northd = {**running, "status": "active" if host == "c1" else "standby"}
