@@ -52,9 +52,10 @@
   ignore_unreachable: true
   tasks:
     - name: Fetch the logs and the state of the daemons
-      northbound.ovn.internal_evidence_fetch:
-        roles: "{{ ['central', 'chassis'] | select('in', group_names | select('match', 'ovn_') | map('replace', 'ovn_', '', 1) | list) | list }}"
-        size: "{{ __ovn_evidence.of_host }}"
+      northbound.ovn.internal_evidence:
+        fetch:
+          roles: "{{ ['central', 'chassis'] | select('in', group_names | select('match', 'ovn_') | map('replace', 'ovn_', '', 1) | list) | list }}"
+          size: "{{ __ovn_evidence.of_host }}"
       register: __ovn_collect_state
       timeout: 300
       ignore_errors: true # the table of contents tells it
@@ -79,9 +80,10 @@
       run_once: true
 
     - name: Fetch each database from the first host that provides it
-      northbound.ovn.internal_evidence_fetch:
-        database: "{{ item.database }}"
-        size: "{{ __ovn_evidence.of_database }}"
+      northbound.ovn.internal_evidence:
+        fetch:
+          database: "{{ item.database }}"
+          size: "{{ __ovn_evidence.of_database }}"
       loop: "{{ __ovn_collect_databases.sources }}"
       loop_control:
         label: "{{ item.database }}"
@@ -94,14 +96,15 @@
     - name: Pack the files
       block:
         - name: Write the archive on the control node
-          northbound.ovn.internal_evidence_archive:
-            dest: "{{ __ovn_evidence.dest }}"
-            size: "{{ __ovn_evidence.size }}"
-            health: "{{ __ovn_health | default({}) }}"
-            hosts: "{{ __ovn_evidence.hosts }}"
-            silent: "{{ __ovn_evidence.hosts | zip(__ovn_is_silent) | selectattr('1') | map('first') | list }}"
-            left_out: >-
-              {{ query('ansible.builtin.inventory_hostnames', 'ovn_central:ovn_chassis' ~ __ovn_others) | difference(__ovn_evidence.hosts) | sort }}
+          northbound.ovn.internal_evidence:
+            archive:
+              dest: "{{ __ovn_evidence.dest }}"
+              size: "{{ __ovn_evidence.size }}"
+              health: "{{ __ovn_health | default({}) }}"
+              hosts: "{{ __ovn_evidence.hosts }}"
+              silent: "{{ __ovn_evidence.hosts | zip(__ovn_is_silent) | selectattr('1') | map('first') | list }}"
+              left_out: >-
+                {{ query('ansible.builtin.inventory_hostnames', 'ovn_central:ovn_chassis' ~ __ovn_others) | difference(__ovn_evidence.hosts) | sort }}
           register: __ovn_collected
           run_once: true
           vars:

@@ -4,9 +4,10 @@
 #   __ovn_evidence          the result of the plan capture_settings or collect_settings
 #   __ovn_evidence_hosts    the central hosts that respond
 - name: Keep the file of an AWX job on a central host
-  northbound.ovn.internal_evidence_keep:
-    src: "{{ __ovn_evidence.dest }}"
-    directory: "{{ __ovn_evidence_directory }}"
+  northbound.ovn.internal_evidence:
+    keep:
+      src: "{{ __ovn_evidence.dest }}"
+      directory: "{{ __ovn_evidence_directory }}"
   loop: "{{ __ovn_evidence_hosts if __ovn_evidence.moves_to_host else [] }}"
   delegate_to: "{{ item | default(inventory_hostname) }}"
   register: __ovn_kept

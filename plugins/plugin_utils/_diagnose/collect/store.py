@@ -53,7 +53,7 @@ class SentFiles:
         self._directory = os.path.join(run_directory, "ovn-evidence")
 
     def keep(self, host: str, database: Optional[str], result: Mapping[str, Any]) -> None:
-        """Keep the result of internal_evidence_fetch, but only the files that this collection knows."""
+        """Keep the result of the internal_evidence module, but only the files that this collection knows."""
         names = [DATABASES[database]] if database else NAMES
         failure = ""
         if result.get("failed"):

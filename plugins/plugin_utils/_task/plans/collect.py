@@ -114,7 +114,7 @@ def collect_settings(
 def database_sources(found: Mapping[str, Any]) -> dict[str, Any]:
     """Return the hosts to ask for each database: first a follower with a quorum, the leader, then the longest log.
 
-    :param found: `databases` of the module internal_evidence_fetch, by host.
+    :param found: `databases` of internal_evidence's `fetch` step, by host.
     """
 
     def rank(state: Mapping[str, Any]) -> tuple[bool, bool, int, bool]:

@@ -93,7 +93,7 @@ def capture_answer(
 
     :param settings: the result of the plan capture_settings.
     :param host: the chassis, on which the modules ping and packet_capture have run.
-    :param kept: the loop of the module internal_evidence_keep, which is skipped if the file stays on the controller.
+    :param kept: the loop of internal_evidence's `keep` step, which is skipped if the file stays on the controller.
     :param silent: the central hosts that do not respond.
     """
     if has_failed(ping):
@@ -126,11 +126,11 @@ def collect_answer(settings: Result, archive: Result, kept: Result, hostvars: Ma
     """Return the answer of collect.
 
     :param settings: the result of the plan collect_settings.
-    :param archive: the result of the module internal_evidence_archive.
-    :param kept: the loop of the module internal_evidence_keep, which is skipped if the file stays on the controller.
+    :param archive: the result of internal_evidence's `archive` step.
+    :param kept: the loop of internal_evidence's `keep` step, which is skipped if the file stays on the controller.
     """
     if "amount" not in archive:  # check mode
-        return {"lines": archive["summary"]}
+        return {"lines": archive["notes"]}
     file = _find_file(settings, kept, hostvars)
     if file is None:
         return _not_kept(kept)

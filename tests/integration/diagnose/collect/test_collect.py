@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The playbook collect, with its module internal_evidence_archive, on a site in trouble, and the archive after the
+"""The playbook collect, with its module internal_evidence, on a site in trouble, and the archive after the
 site is gone.
 """
 
@@ -192,7 +192,7 @@ def test_large_load_balancer(directory: Path, stack: ExitStack, monkeypatch: pyt
     site.settle_ports("web-1")
     for variable in ("OVN_RUNDIR", "OVS_RUNDIR", "OVN_LOGDIR", "OVS_LOGDIR"):
         monkeypatch.setenv(variable, str(chassis.directory))
-    files = run_module("internal_evidence_fetch", {"roles": ["chassis"]})["files"]
+    files = run_module("internal_evidence", {"fetch": {"roles": ["chassis"]}})["files"]
     assert "openvswitch/dump-flows.txt" in files, chassis.vswitchd.log()[-300:]
     assert b"bucket999:" in zlib.decompress(base64.b64decode(files["openvswitch/dump-group-stats.txt"]))
 
@@ -213,7 +213,7 @@ def test_without_quorum(directory: Path, stack: ExitStack, monkeypatch: pytest.M
             return not rpc.select("_Server", "Database", ["name", "==", cluster.database])[0]["connected"]
 
     def fetched(words: str) -> None:
-        result = run_module("internal_evidence_fetch", {"database": cluster.database})
+        result = run_module("internal_evidence", {"fetch": {"database": cluster.database}})
         assert words in result["notes"][NB]
         assert b'"name":"web"' in zlib.decompress(base64.b64decode(result["files"][NB]))
 
@@ -226,9 +226,9 @@ def test_without_quorum(directory: Path, stack: ExitStack, monkeypatch: pytest.M
     fetched("read from the file")
     assert (
         "size limit"
-        in run_module("internal_evidence_fetch", {"database": cluster.database, "size": 100})["missing"][NB]
+        in run_module("internal_evidence", {"fetch": {"database": cluster.database, "size": 100}})["missing"][NB]
     )
     assert (
         "its file cannot be read"
-        in run_module("internal_evidence_fetch", {"database": "OVN_Southbound"})["missing"][SB]
+        in run_module("internal_evidence", {"fetch": {"database": "OVN_Southbound"}})["missing"][SB]
     )

@@ -18,13 +18,13 @@ NAME = "ovn-20260102T030405Z-job{}.zip"
 def test_oldest_file_makes_room(directory: Path, count: int, mib: int) -> None:
     kept = directory / "kept"
     options = {"src": NAME.format(99), "directory": str(kept)}
-    run_module("internal_evidence_keep", options)
+    run_module("internal_evidence", {"keep": options})
     for age, name in enumerate(["foreign.zip", *map(NAME.format, range(count))]):
         (kept / name).touch()
         os.truncate(kept / name, mib << 20)  # sparse
         os.utime(kept / name, (age, age))
     (directory / "upload").write_text("new")
-    result = run_module("internal_evidence_keep", {**options, "upload": str(directory / "upload")})
+    result = run_module("internal_evidence", {"keep": {**options, "upload": str(directory / "upload")}})
     assert result["removed"] == [NAME.format(0)]
     assert len(list(kept.iterdir())) == count + 1
     file = Path(result["dest"])
@@ -35,10 +35,10 @@ def test_refusals(directory: Path) -> None:
     options = {"src": NAME.format(1), "directory": str(directory / "kept")}
     assert (
         "MiB free, and needs"
-        in run_module("internal_evidence_keep", {**options, "size": 1 << 50}, fails="invalid_value")["msg"]
+        in run_module("internal_evidence", {"keep": {**options, "size": 1 << 50}}, fails="invalid_value")["msg"]
     )
     (directory / "link").symlink_to("kept")
     linked = run_module(
-        "internal_evidence_keep", {**options, "directory": str(directory / "link")}, fails="invalid_value"
+        "internal_evidence", {"keep": {**options, "directory": str(directory / "link")}}, fails="invalid_value"
     )
     assert "is not a directory of root" in linked["msg"]

@@ -20,24 +20,24 @@ case $command in *frozen-python*) touch "$0.frozen"; exec tail --pid=$PPID -f /d
 exec sh -c "$command"
 """
 TASKS = {
-    "packet_capture": {"place": {"port": "web-1"}, "dest": "web-1.pcap"},
-    "internal_evidence_fetch": {},
-    "internal_evidence_keep": {"src": "hosts.yml", "directory": "unused"},
+    "capture": {"northbound.ovn.packet_capture": {"place": {"port": "web-1"}, "dest": "web-1.pcap"}},
+    "fetch": {"northbound.ovn.internal_evidence": {"fetch": {}}},
+    "keep": {"northbound.ovn.internal_evidence": {"keep": {"src": "hosts.yml", "directory": "unused"}}},
 }
 
 
 @pytest.mark.nightly
 def test_no_command_follows_a_timeout(directory: Path) -> None:
     hosts = {}
-    for module, options in TASKS.items():
-        (directory / module).mkdir()
-        hosts[module] = {**unreachable_host(directory / module), "ansible_python_interpreter": "/frozen-python"}
-        (directory / module / "ssh").write_text(SSH)
-        task = {f"northbound.ovn.{module}": options, "timeout": 20}
-        play = {"hosts": module, "gather_facts": False, "tasks": [task]}
-        (directory / f"{module}.yml").write_text(yaml.safe_dump([play]))
+    for name, action in TASKS.items():
+        (directory / name).mkdir()
+        hosts[name] = {**unreachable_host(directory / name), "ansible_python_interpreter": "/frozen-python"}
+        (directory / name / "ssh").write_text(SSH)
+        task = {**action, "timeout": 20}
+        play = {"hosts": name, "gather_facts": False, "tasks": [task]}
+        (directory / f"{name}.yml").write_text(yaml.safe_dump([play]))
     write_inventory(directory, hosts, {}, ansible_pipelining=False, ansible_ssh_transfer_method="piped")
-    runs = run_playbooks(directory, [["-ihosts.yml", f"{module}.yml"] for module in TASKS])
-    for module, (status, output) in zip(TASKS, runs):
+    runs = run_playbooks(directory, [["-ihosts.yml", f"{name}.yml"] for name in TASKS])
+    for name, (status, output) in zip(TASKS, runs):
         assert status == 2, output
-        assert (directory / module / "ssh.frozen").read_text() == ""
+        assert (directory / name / "ssh.frozen").read_text() == ""
