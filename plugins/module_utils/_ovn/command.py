@@ -91,8 +91,8 @@ def playbook(name: str, *arguments: str) -> Command:
 
 
 def commands_in(result: Mapping[str, Any]) -> tuple[Command, ...]:
-    """Return the commands of a fault in a result. Older archives have none."""
-    return tuple(Command.from_result(command) for command in result.get("commands") or ())
+    """Return the commands of a fault in a result."""
+    return tuple(Command.from_result(command) for command in result["commands"])
 
 
 def run_lines(commands: Sequence[Command], terminal: Optional[Terminal] = None) -> list[str]:

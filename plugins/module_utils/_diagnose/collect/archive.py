@@ -75,9 +75,8 @@ def read_health(path: str) -> dict[str, Any]:
 
 
 def _finding(finding: dict[str, Any]) -> dict[str, Any]:
-    code = {"code": str(finding["code"])} if "code" in finding else {}  # older archives have none
     return {
-        **code,
+        "code": str(finding.get("code", "")),  # older archives have none
         "about": str(finding["about"]),
         "where": _list_of(str, finding["where"]),
         "text": str(finding["text"]),

@@ -73,13 +73,13 @@ class DaemonInfo(NamedTuple):
     def parse(cls, result: Result) -> DaemonInfo:
         """Read the result."""
         waiting = []
-        for unit, settings in result.get("waiting", {}).items():
+        for unit, settings in result["waiting"].items():
             waiting.append(WaitingSettings(unit, settings["running"], settings["configured"]))
         return cls(
             daemons={name: DaemonState.parse(daemon) for name, daemon in result["daemons"].items()},
             waiting=waiting,
-            unguarded=bool(result.get("unguarded")),
-            lacks_filter=result.get("has_filter") is False,  # older archives do not tell
+            unguarded=result["unguarded"],
+            lacks_filter=not result["has_filter"],
             system_id=result["system_id"],
             encap_ips=result["encap_ips"],
             clock=result["clock"],

@@ -174,11 +174,8 @@ class CheckedSite:
         self.advertised_prefixes = parse_query(advertised.values(), "tables", parse_advertised_prefixes)
 
     def _observed(self, host: str, name: str) -> Optional[Result]:
-        """Return an observation of internal_host_info. A play can also register it alone, as `__ovn_health_NAME`."""
-        if self._observations[host]:
-            return self._observations[host].get(name)
-        result: Optional[Result] = self.inventory.variables[host].get(f"__ovn_health_{name}")
-        return result
+        """Return an observation of internal_host_info."""
+        return self._observations[host].get(name)
 
     def _registered(self, variable: str, hosts: Iterable[str]) -> dict[str, Optional[Result]]:
         return {host: self._observed(host, variable) for host in hosts}

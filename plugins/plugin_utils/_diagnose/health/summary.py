@@ -20,7 +20,7 @@ _IN_SUCCESS = 24
 
 
 class ShownFinding(NamedTuple):
-    """A problem or a warning. In older archives, it has no code."""
+    """A problem or a warning. Its code can be empty."""
 
     code: str
     where: Sequence[str]

@@ -36,11 +36,7 @@ def archived_health_answer(file: object) -> dict[str, Any]:
         lines = ["Nothing was checked.", *archived["refusals"]]
         return {"lines": lines, "failure": "The archive cannot be used.", "artifacts": {}}
     report = archived["report"]
-    problems = [
-        ShownFinding(problem.get("code", ""), problem["where"], problem["text"]) for problem in report["problems"]
-    ]
-    warnings = [
-        ShownFinding(warning.get("code", ""), warning["where"], warning["text"]) for warning in report["warnings"]
-    ]
+    problems = [ShownFinding(problem["code"], problem["where"], problem["text"]) for problem in report["problems"]]
+    warnings = [ShownFinding(warning["code"], warning["where"], warning["text"]) for warning in report["warnings"]]
     lines = HealthSummary(problems, warnings, report["unknown"], report["state"]).lines(Terminal())
     return health_answer({**report, "summary": [*lines, archived["origin"]]})

@@ -357,12 +357,12 @@ def report(change=lambda answer: None, chassis=3, hosts=("h1",), advertised=None
     change(answer)
     central = {
         "c1": {},
-        "c2": {"__ovn_health_advertised": {"failed": True}},
-        "c3": {"__ovn_health_advertised": advertised or ADVERTISED},
+        "c2": {"__ovn_health_second": {"observed": {"advertised": {"failed": True}}}},
+        "c3": {"__ovn_health_second": {"observed": {"advertised": advertised or ADVERTISED}}},
     }
     chassis_hosts = {f"h{number}": {} for number in range(1, chassis + 1)}
     for host in hosts:
-        chassis_hosts[host]["__ovn_health_bgp"] = answer
+        chassis_hosts[host]["__ovn_health_first"] = {"observed": {"bgp": answer}}
     site = CheckedSite(central | chassis_hosts, {"ovn_central": list(central), "ovn_chassis": list(chassis_hosts)})
     health = HealthReport()
     check_announcements(health, site)

@@ -168,7 +168,7 @@ def test_unreadable_answer(text: str, tmp_path: Path) -> None:
 
 
 def lines(found: dict[str, Any], *others: str) -> list[str]:
-    chassis = {host: {"__ovn_health_bgp": found} for host in ("h1", *others)}
+    chassis = {host: {"__ovn_health_first": {"observed": {"bgp": found}}} for host in ("h1", *others)}
     site = CheckedSite({"c1": {}, **chassis}, {"ovn_central": ["c1"], "ovn_chassis": list(chassis)})
     report = HealthReport()
     check_connections(report, site)

@@ -117,7 +117,8 @@ def test_health_of_the_servers(states: tuple[str, str], active: str, problem: st
 
 def pacemaker_lines(crm_mon: dict[str, object]) -> list[str]:
     """Return the report for the result of crm_mon on c1. c2 has none."""
-    site = CheckedSite({"c1": {"__ovn_health_pacemaker": crm_mon}, "c2": {}}, {"ovn_central": ["c1", "c2"]})
+    first = {"observed": {"pacemaker": crm_mon}}
+    site = CheckedSite({"c1": {"__ovn_health_first": first}, "c2": {}}, {"ovn_central": ["c1", "c2"]})
     report = HealthReport()
     check_pacemaker(report, site)
     return report.result()["lines"][:-1]

@@ -24,6 +24,11 @@ REPORT = {
     "unknown": [],
     "lines": ["PROBLEM  h1: The host is unreachable."],
 }
+# As in older archives, the stored problem has no code.
+OPENED_REPORT = {
+    **REPORT,
+    "problems": [{"code": "", "about": "hosts", "where": ["h1"], "text": "The host is unreachable."}],
+}
 
 
 def write_archive(directory: Path, members: dict[str, object]) -> Path:
@@ -38,7 +43,7 @@ def test_relative_path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     file = write_archive(tmp_path, {"other": ""})
     monkeypatch.chdir(tmp_path)
     opened = archived_health("ovn.zip")
-    assert opened["report"] == REPORT
+    assert opened["report"] == OPENED_REPORT
     assert f"2026-01-02T03:04:05Z, from the archive {file}." in opened["origin"]
     assert archived_databases("ovn.zip")["path"] == str(file)
     assert list(tmp_path.iterdir()) == [file]
@@ -73,5 +78,5 @@ def test_unusable_files(tmp_path: Path) -> None:
 def test_report_needs_no_database(tmp_path: Path) -> None:
     missing = [{"name": "databases/OVN_Southbound.db", "why": "too large"}]
     file = write_archive(tmp_path, {"contents.json": {**CONTENTS, "missing": missing}})
-    assert archived_health(file)["report"] == REPORT
+    assert archived_health(file)["report"] == OPENED_REPORT
     assert "The reason was: too large" in archived_databases(file)["refusals"][0]

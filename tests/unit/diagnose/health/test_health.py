@@ -27,6 +27,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import C
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.columns import DRAIN_KEY
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.hop_queries import queries_of_chassis
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.rounds import HostRounds
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.task_results import ROUNDS
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.drain_uplinks import (
     takeover_answer,
     takeover_hosts,
@@ -87,7 +88,8 @@ def daemons(host: str) -> Row:
             "ovs-vswitchd": {**running, "release": "3.5.0", "status": None},
         }
     identity = {"system_id": host if host.startswith("h") else None, "encap_ips": [f"ip-{host}"]}
-    return {"daemons": all_of, **identity, "clock": 0.3, "disk_free": 80}
+    port_guard = {"has_filter": True, "unguarded": False}
+    return {"daemons": all_of, "waiting": {}, **port_guard, **identity, "clock": 0.3, "disk_free": 80}
 
 
 def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
@@ -166,7 +168,7 @@ def as_hostvars(hosts: dict[str, Row]) -> dict[str, Row]:
     """Return the results under the names that the playbook registers."""
     hostvars = {}
     for host, results in hosts.items():
-        hostvars[host] = {f"__ovn_health_{name}": result for name, result in results.items()}
+        hostvars[host] = {"__ovn_health_first": {"observed": results}}
     return hostvars
 
 
@@ -649,9 +651,8 @@ def test_problem_of_a_hardware_vtep(path: str, value: Any, says: str) -> None:
 
 
 def test_each_registered_result_is_read() -> None:
-    registered = re.findall(r"register: (\w+)", (ROOT / "playbooks/health.yml").read_text())
-    read = re.findall(r'"(__ovn_health_\w+)"', (ROOT / "plugins/plugin_utils/_diagnose/health/site.py").read_text())
-    assert set(registered) == set(read)
+    registered = re.findall(r"register: (\w+)", (ROOT / "playbooks/plays/health.yml").read_text())
+    assert registered == [f"__ovn_health_{name}" for name in ROUNDS]
 
 
 def test_bfd_is_down_although_test_packets_arrive() -> None:

@@ -24,7 +24,8 @@ def lines(**states: str) -> list[str]:
     for host, text in states.items():
         status = {"SubState": "dead" if text.startswith("-") else "running", "StatusText": text.lstrip("-")}
         unit = "ovn-kubernetes" if host.startswith("c") else "ovn-kubernetes-node"
-        hostvars[host] = {"__ovn_health_kubernetes": {"results": [{"item": unit, "status": status}]}}
+        observed = {"kubernetes": {"results": [{"item": unit, "status": status}]}}
+        hostvars[host] = {"__ovn_health_first": {"observed": observed}}
     groups = {
         "ovn_central": [host for host in hostvars if host.startswith("c")],
         "ovn_kubernetes": [host for host in hostvars if host.startswith("h")],
