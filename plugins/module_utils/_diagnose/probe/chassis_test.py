@@ -11,7 +11,6 @@ from contextlib import ExitStack, suppress
 from typing import Any, Optional
 
 from ..._base.program.run import Run
-from ..._deploy.ovs.conntrack_table import fill
 from . import flow_trace, packet_sockets, socket_holder, switch
 from .neighbor_queries import NeighborQueries, QueriedHost, hosts_by_interface
 from .places import ListenPoint, listen, numbers_of, open_places
@@ -39,7 +38,6 @@ class ChassisTest:
         self._places: list[ListenPoint] = []
         self._limited_before = 0
         # These become the results with the same names.
-        self._began = time.time()
         self._answered: Optional[bool] = None
         self._size = 0
         self._own: list[str] = []
@@ -64,14 +62,13 @@ class ChassisTest:
             for place in self._places
         ]
         captures = [place.capture for place in self._places if place.capture]
-        state = {"places": places, "limited": self._limited_before, "began": self._began}
+        state = {"places": places, "limited": self._limited_before}
         socket_holder.keep(self._probe.number, captures, state)
 
     def resume(self) -> None:
         """Read what has passed since `pause`."""
         captures, state = socket_holder.take(self._probe.number)
         self._limited_before = state["limited"]
-        self._began = state["began"]
         for place in state["places"]:
             capture = captures.pop(0) if place["has_capture"] else None
             self._places.append(
@@ -222,8 +219,7 @@ class ChassisTest:
             place.is_complete = not place.capture or not packet_sockets.overflowed(place.capture)
         places = [self._place_result(place) for place in self._places if not place.kind.is_tunnel]
         tunnels = [self._place_result(place) for place in self._places if place.kind.is_tunnel]
-        has_userspace = switch.is_userspace(self._run)
-        is_userspace = has_userspace and any(place.capture for place in self._places)
+        is_userspace = switch.is_userspace(self._run) and any(place.capture for place in self._places)
         return {
             "answered": self._answered,
             "size": self._size,
@@ -231,11 +227,9 @@ class ChassisTest:
             "own": self._own,
             "replied": self._replied,
             "workloads": {port: settings.to_result() for port, settings in self._workloads.items()},
-            "began": self._began,
             "places": places,
             "tunnels": tunnels,
             "ended": time.time(),
-            "connections": fill(self._run, has_userspace),
             "limited": max(switch.limited(self._run, self._interfaces) - self._limited_before, 0),
             "userspace": is_userspace,
             "wrong_checksums": is_userspace and switch.rejects_checksums(self._run),

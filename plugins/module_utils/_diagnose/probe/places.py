@@ -21,14 +21,12 @@ from . import packet_sockets
 from .filter import TUNNELS, BpfProgram, for_frames, for_tunnels
 from .packet_sockets import CapturedFrame
 from .probe import Passed, Probe
-from .records import ANY_SMALL, Checksum, PacketKind, PacketRole, PlaceKind, SeenPacket, SeenResolution, TunnelHeader
+from .records import Checksum, PacketKind, PacketRole, PlaceKind, SeenPacket, SeenResolution, TunnelHeader
 
 Row = Mapping[str, Any]
 # the kernel datapath receives there what has passed the firewall
 _KERNEL_TUNNELS = ("genev_sys_6081", "vxlan_sys_4789")
 _DEVICE_TYPES = ("", "system", "internal", "tap")  # of the interfaces that are devices of the kernel
-_REPLIES = (PacketKind.ANSWERED, PacketKind.REFUSED, PacketKind.TOO_BIG)
-_SIZES: dict[str, Collection[PacketRole]] = {"small": ANY_SMALL, "large": [PacketRole.LARGE]}
 _MOST = 60  # attempts of others, and requests for MAC addresses, that a place records
 _CHECKSUM_OFFSETS = {TCP: 16, UDP: 6}
 
@@ -160,22 +158,10 @@ class ListenPoint:
             "mtu": self.mtu,
             "standby": self.interface.get("standby", False),
             "observed": bool(self.capture) and self.is_complete,
-            "requests": [size for size, roles in _SIZES.items() if self.leaving(roles, PacketKind.REQUEST)],
-            "replies": self._first_replies(),
             "neighbors": {address: self.mac_of(address) for address in resolved},
             "packets": [packet.to_result() for packet in self.packets.values()],
             "resolutions": [resolution._asdict() for resolution in self.resolutions],
         }
-
-    def _first_replies(self) -> dict[str, Row]:
-        """Return the result `replies`."""
-        by_size: dict[str, Row] = {}
-        for size, roles in _SIZES.items():
-            replies = self.entering(roles, *_REPLIES) or self.leaving(roles, *_REPLIES)
-            if replies:
-                reply = replies[0]
-                by_size[size] = {"kind": reply.kind.value, "source": reply.source, "mtu": reply.mtu or None}
-        return by_size
 
 
 def _is_among(packet: SeenPacket, roles: Collection[PacketRole], kinds: Collection[PacketKind]) -> bool:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The result of internal_packet_test as objects. The module's documentation describes the fields."""
+"""The result of internal_packet_test as objects."""
 
 from __future__ import annotations
 
@@ -22,7 +22,14 @@ Row = Mapping[str, Any]
 
 
 class ObservedPlace:
-    """An interface or the tunnels of a chassis, and what has passed there."""
+    """An interface or the tunnels of a chassis, and what has passed there.
+
+    :ivar port: the logical port; `None` for the interface of a physical network.
+    :ivar standby: whether it is a member of a bond that uses another one, and ignores what this one receives.
+    :ivar observed: false if the host has no such device, as with DPDK, or if frames were missed.
+    :ivar neighbors: the addresses that were resolved, each with the MAC address in the reply, or `None` without one.
+    :ivar traces: what Open vSwitch does with a request and with an answer that entered here.
+    """
 
     def __init__(self, result: Row) -> None:
         self.kind = PlaceKind(result["kind"])
@@ -46,10 +53,14 @@ class ObservedPlace:
 class PacketTest:
     """The part of one chassis in a test.
 
+    :ivar tunnels: the encapsulated packets on all devices, and the tunnel devices of the kernel.
     :ivar own: the results of the connections that the sender has opened itself.
     :ivar has_reply: whether the application has replied to one of them.
     :ivar size: the bytes of the large packets.
-    :ivar limited: the packets that rate limits have dropped.
+    :ivar watched: the module's `watch` option.
+    :ivar limited: the packets that rate limits have dropped during the test, including those of others.
+    :ivar wrong_checksums: whether the userspace datapath has tracked packets with wrong checksums in the last minute.
+    :ivar ended: when the module stopped observing, as Unix time.
     """
 
     def __init__(self, result: Row) -> None:
