@@ -12,11 +12,13 @@ import shutil
 import sys
 import tempfile
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.fakes.resolver import Resolver, replaced_resolver
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.pauses import random_pauses
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, oldest_and_newest, schemas
 from ansible_collections.northbound.ovn.tests.support.project.parts import PARTS, select
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
@@ -49,6 +51,8 @@ if sys.pycache_prefix:
 def pytest_addoption(parser: pytest.Parser) -> None:
     text = "the part of the tests to run; tests/support/project/parts.py describes each"
     parser.addoption("--part", choices=list(PARTS), default="all", help=text)
+    text = "pause random daemons of the tests for up to half a second, so that races appear"
+    parser.addoption("--pause-daemons", action="store_true", help=text)
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -61,6 +65,15 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 def pytest_collection_finish() -> None:
     """Keep the garbage collector from searching all collected tests again and again."""
     gc.freeze()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _pause_daemons(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Run the pauses of `--pause-daemons`."""
+    with ExitStack() as stack:
+        if request.config.getoption("pause_daemons"):
+            stack.enter_context(random_pauses())
+        yield
 
 
 def _short_directory() -> Iterator[Path]:

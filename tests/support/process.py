@@ -10,14 +10,16 @@ import os
 import shutil
 import signal
 import subprocess
+import threading
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 
-# The daemons stop with the test run, even if it is killed.
-LEASH = ["setpriv", "--pdeathsig", "TERM"] if shutil.which("setpriv") else []
+# The daemons stop with the test run, even if it is killed. A paused daemon would not handle SIGTERM.
+LEASH = ["setpriv", "--pdeathsig", "KILL"] if shutil.which("setpriv") else []
+_started: list[Daemon] = []
 
 
 class MissingRow(LookupError):
@@ -60,6 +62,8 @@ class Daemon:
                 self.env[f"{prefix}_{kind}"] = str(directory)
         self._ready = ready
         self._process: subprocess.Popen[bytes] | None = None
+        self._is_paused = False
+        self._signals = threading.Lock()  # `stalled` runs in another thread
         self.start()
 
     def start(self) -> None:
@@ -68,6 +72,9 @@ class Daemon:
             self._process = subprocess.Popen(
                 [*LEASH, *self.argv], env=self.env, stdout=output, stderr=output, stdin=subprocess.DEVNULL
             )
+        self._is_paused = False
+        if self not in _started:
+            _started.append(self)
         try:
             wait_for(self._ready_or_dead, f"{self.name} is ready")
         except TimeoutError as error:
@@ -91,6 +98,12 @@ class Daemon:
         return self._process.poll()
 
     @property
+    def is_running(self) -> bool:
+        """Whether the program has neither ended nor been stopped."""
+        process = self._process  # another thread can stop it
+        return process is not None and process.poll() is None
+
+    @property
     def pid(self) -> int:
         """The process id."""
         assert self._process is not None
@@ -100,6 +113,8 @@ class Daemon:
         """Stop the program, and wait until it has ended."""
         if self._process is None:
             return
+        with self._signals:
+            _started.remove(self)
         if self._process.poll() is None:
             self._process.send_signal(signal.SIGCONT)
             self._process.send_signal(how)
@@ -116,8 +131,31 @@ class Daemon:
 
     def pause(self) -> None:
         """Suspend the program: its sockets stay open, but do not respond."""
-        os.kill(self.pid, signal.SIGSTOP)
+        with self._signals:
+            self._is_paused = True
+            os.kill(self.pid, signal.SIGSTOP)
 
     def resume(self) -> None:
         """Resume the program after pause()."""
-        os.kill(self.pid, signal.SIGCONT)
+        with self._signals:
+            self._is_paused = False
+            os.kill(self.pid, signal.SIGCONT)
+
+    @contextlib.contextmanager
+    def stalled(self) -> Iterator[None]:
+        """Suspend the program during a block, unless the test has paused or stopped it. The test's signals wait."""
+        with self._signals:
+            if self._is_paused or self not in _started:
+                yield
+                return
+            assert self._process is not None
+            self._process.send_signal(signal.SIGSTOP)
+            try:
+                yield
+            finally:
+                self._process.send_signal(signal.SIGCONT)
+
+
+def running_daemons() -> list[Daemon]:
+    """Return the daemons that this process has started, except those of a test whose directory is already deleted."""
+    return [daemon for daemon in list(_started) if daemon.is_running and daemon.output.exists()]
