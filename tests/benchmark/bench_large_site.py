@@ -32,6 +32,7 @@ from ansible_collections.northbound.ovn.tests.benchmark.teams import (
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain
 from ansible_collections.northbound.ovn.tests.support.traffic.wire import Lines, Wire
 
 SAMPLE = 10  # teams
@@ -93,7 +94,7 @@ class Traffic:
         mark = b"request %d" % number
         packet = IpPacket(*route.ips, TCP, tcp((number, port), number, 0, _SYN, mark))
         self._wire.send(route.sender, packet.frame(*route.macs, route.vlan).pack())
-        self._wire.settle()
+        drain()
         return mark
 
     def _arrived(self, route: Route, mark: bytes) -> bool:

@@ -22,6 +22,8 @@ from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import wait_for_flows
+from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
 PROGRAM = ROOT / "roles/ovn_metrics/files/ovn_metrics.py"
 # The capabilities that the unit leaves to root.
@@ -221,14 +223,14 @@ def test_addresses(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
             {"name": port, "iface_id": port, "netns": port, "mac": mac, "addresses": [address], "gateways": [gateway]},
         )
 
-    ping = ["ping", "-n", "-i", "0.2", "-W", "1", "-s", "1000"]
+    wait_for_flows()
     for count, port, address in (
         (3, "world", "192.0.2.11"),
         (4, "world", "192.0.2.80"),
         (5, "web", "192.0.2.99"),
         (1, "world", "192.0.2.99"),
     ):
-        host.run("ip", "netns", "exec", port, *ping, "-c", str(count), address)
+        ping(host, port, address, count, size=1000)
     # A reply to the workload arrives at its floating IP, since this rule is more specific than that of the subnet.
     expected = {"192.0.2.11": 8, "192.0.2.80": 4, "192.0.2.10": 0}
     found: dict[str, float] = {}

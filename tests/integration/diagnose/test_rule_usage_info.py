@@ -12,6 +12,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import wait_for_flows
 
 
 def test_used_and_unused_acl(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
@@ -44,6 +45,7 @@ def test_used_and_unused_acl(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
             },
         )
         nb.ctl("--wait=hv", "sync")
+        wait_for_flows()
         inside = ("ip", "netns", "exec", "web-1")
         host.run(*inside, "ip", "neighbor", "add", "10.1.0.12", "lladdr", "02:00:00:00:01:12", "dev", "web-1")
         host.run(*inside, "ping", "-n", "-c", "3", "-i", "0.2", "-W", "0.2", "10.1.0.12", check=False)

@@ -22,6 +22,7 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
 GUIDE = (ROOT / "docs/guides/virtual-machines.md").read_text() + (
     ROOT / "docs/integrations/other-platforms.md"
@@ -134,9 +135,7 @@ def test_guests_reach_each_other(host: Hypervisor, nb: Ovsdb) -> None:
 
     wait_for(lambda: all(row["up"] is True for row in nb.rows("Logical_Switch_Port")), "all ports are up")
     for name in ("vm-1", "tap100i0", "tap100i1"):
-        assert " 0% packet loss" in host.run(
-            "ip", "netns", "exec", ADDRESSES["vm-3"], "ping", "-n", "-c", "1", "-W", "5", ADDRESSES[name]
-        )
+        ping(host, ADDRESSES["vm-3"], ADDRESSES[name])
 
     assert host.script(XEN, "offline", "type_if=vif").returncode == 0
     assert "vm-3" not in host.connected()

@@ -16,6 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.fields i
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain, wait_for_flows
 from ansible_collections.northbound.ovn.tests.support.traffic.wire import Wire, control
 
 # The packets in the syntax of Open vSwitch, which builds them. The tests recognise them by the last bytes of eth.src.
@@ -272,6 +273,7 @@ class Selection:
         self._wire = Wire({"sink": ovs})
         self._vswitchd = control(ovs.directory)
         self.site.settle_ports(*ports)
+        wait_for_flows()
 
     def wrong(self) -> Iterator[tuple[str, str]]:
         """Send all packets, and return the matches that select another one than they say, with what happened."""
@@ -281,7 +283,7 @@ class Selection:
         }
         for number, (port, _case, packet) in sent.items():
             self._vswitchd.call("netdev-dummy/receive", port, _flow(*packet, number))
-        self._wire.settle()
+        drain()
         arrived = {int.from_bytes(frame[10:12], "big"): frame for frame in self._wire.seen("sink")}
         for number, (_port, case, packet) in sent.items():
             selected = number in arrived and (

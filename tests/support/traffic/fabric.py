@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from pathlib import Path
 from typing import Any, Optional
 
@@ -16,11 +15,11 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain, wait_for_flows
 from ansible_collections.northbound.ovn.tests.support.traffic.frames import answer, end, ends, packet, vlan_of
 from ansible_collections.northbound.ovn.tests.support.traffic.wire import Lines, Wire
 
 WORLD = "world"
-PATIENCE = 1.0  # seconds until a packet that does not arrive counts as lost
 Place = tuple[str, Optional[int]]  # an interface, and the VLAN of its packets
 Question = dict[str, Any]
 # a port, and what it receives: the type of an answer, the addresses of the packet, or "packet" for a request
@@ -74,6 +73,7 @@ class Fabric:
         }
         self._mirrors = set(plan["mirrors"])
         self._numbers = iter(range(1, 60000))
+        wait_for_flows()
         for host in plan["outside"]:
             if "to" in host:
                 self._introduce(**host)
@@ -97,7 +97,7 @@ class Fabric:
         def known() -> bool:
             for target in (to, source):
                 self.wire.send(WORLD, packet({**fields, "destination": target}, b""))
-            self.wire.settle(0.1)
+            drain()
             return any(row["ip"] == source for row in self.site.sb.rows("MAC_Binding"))
 
         wait_for(known, f"a router knows {source}")
@@ -109,13 +109,14 @@ class Fabric:
 
     def ask(self, question: Question) -> tuple[dict[str, Any], Answer, Answer]:
         """Return the result of the module, and what it says and the wire shows."""
+        wait_for_flows()
         number = next(self._numbers)
         ported = {"source_port": 20000 + number} if "destination_port" in question else {}
         result = run_module("trace_info", {**self.options, **ported, **question}, fails=None)
         if result.get("failed"):
             return result, set(), self._unknown(question, result, number)
         said = self._said(result, question["from"])
-        shown = self._send(question["from"], result["packet"], number, said)
+        shown = self._send(question["from"], result["packet"], number)
         choices = [choice for entry in result["load_balancing"] for choice in entry["backends"]]
         chosen = next(
             (choice for choice in choices if any(what.endswith(f" > {choice}") for dummy, what in shown)), None
@@ -131,9 +132,9 @@ class Fabric:
             raise AssertionError(f"{question}: {result['msg']}")
         host = question if "source_mac" in question else self._host(question["from"])
         fields = {**host, "destination": question["to"], "destination_mac": "ff:ff:ff:ff:ff:ff", "protocol": "arp"}
-        return {(port, kind) for port, kind in self._send(question["from"], fields, number, set()) if kind == "arp"}
+        return {(port, kind) for port, kind in self._send(question["from"], fields, number) if kind == "arp"}
 
-    def _send(self, sender: str, fields: dict[str, Any], number: int, expected: Answer) -> Answer:
+    def _send(self, sender: str, fields: dict[str, Any], number: int) -> Answer:
         """Send a packet, and return what happens to it."""
         interface, vlan = self._places[sender]
         payload = f"question-{number:05}-".encode() * 2
@@ -141,13 +142,7 @@ class Fabric:
         mark = data[-20:] if fields["protocol"] in ("arp", "dhcp", "rs") else payload
         before = {port: size for port, size in self.wire.sizes().items() if port not in self._mirrors}
         self.wire.send(interface, data)
-        with suppress(TimeoutError):
-            wait_for(
-                lambda: expected <= self._shown(sender, mac_bytes(fields["source_mac"]), mark, before),
-                "the expected packets",
-                PATIENCE,
-            )
-        self.wire.settle(0.05)
+        drain()
         return self._shown(sender, mac_bytes(fields["source_mac"]), mark, before)
 
     def _host(self, port: str) -> dict[str, Any]:

@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import wait_for_flows
 from ansible_collections.northbound.ovn.tests.support.traffic.guests import Guest, System, build_musl_lookup
 
 WEB = ["172.29.1.0/24", "fd00:1::/64"]
@@ -46,12 +47,14 @@ class Lab:
         wait_for(lambda: "br-ex" in str(self.site.sb.row("Chassis")["other_config"]), "the Southbound has the mapping")
 
     def apply(self, network: dict[str, Any]) -> dict[str, Any]:
-        """Run the module network, which may warn."""
-        return run_module(
+        """Run the module network, which may warn, and wait until packets meet its flows."""
+        result = run_module(
             "network",
             {"remotes": self.site.nb.remotes, "sb_remotes": self.site.sb.remotes, "wait": "hv", **network},
             warnings=True,
         )
+        wait_for_flows()
+        return result
 
     def boot(self, name: str, system: System, mac: str, bridge: str = "br-int") -> Guest:
         """Start a guest as soon as its port works."""
@@ -61,6 +64,7 @@ class Lab:
         guest.plug(bridge, mac)
         if bridge == "br-int":
             self.site.until(name, "up", True)
+        wait_for_flows()
         guest.start()
         return guest
 

@@ -9,16 +9,18 @@ import json
 import shutil
 import subprocess
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import attempt, drain
 
 PACKAGES = CACHE / "guests"
 FILES = Path(__file__).parent / "guest_files"
+_ENVIRONMENT = {"PATH": "/usr/sbin:/usr/bin"}
 
 
 class System(NamedTuple):
@@ -65,6 +67,30 @@ def build_musl_lookup(directory: Path) -> Path:
     return directory / "musl-lookup"
 
 
+class Agent:
+    """A running guest_files/agent.py. A probe is the name of one of its functions, followed by the arguments."""
+
+    def __init__(self, argv: Sequence[str]) -> None:
+        self._process = subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self._ask([])  # it replies once it listens
+
+    def probe(self, *probes: Sequence[Any]) -> list[bool]:
+        """Return whether each probe succeeds. One that still waits for a reply after `drain` has failed."""
+        self._ask(probes)
+        drain()
+        return self._ask([])
+
+    def _ask(self, probes: Sequence[Sequence[Any]]) -> list[bool]:
+        assert self._process.stdout
+        print(json.dumps(probes), file=self._process.stdin, flush=True)
+        return list(json.loads(self._process.stdout.readline()))
+
+    def close(self) -> None:
+        """Stop the agent."""
+        self._process.kill()
+        self._process.communicate()
+
+
 class Guest:
     """A running guest, whose interface eth0 is connected to a bridge of its host by the interface `name`."""
 
@@ -102,8 +128,15 @@ class Guest:
 
     def run(self, *argv: str, check: bool = True) -> str:
         """Run a program in the guest."""
+        return run(*self._enter(), *argv, env=_ENVIRONMENT, check=check)
+
+    def attempt(self, *argv: str) -> str:
+        """Run a client that may get no reply, as in `barrier.attempt`."""
+        return attempt(*self._enter(), *argv, env=_ENVIRONMENT)
+
+    def _enter(self) -> list[str]:
         assert self._daemon.code is None, f"{self.name} has stopped\n{self.log()}"
-        enter = [
+        return [
             "nsenter",
             f"--target={self._pid}",
             "--user",
@@ -115,13 +148,11 @@ class Guest:
             "--wd",
             "--preserve-credentials",
         ]
-        return run(*enter, *argv, env={"PATH": "/usr/sbin:/usr/bin"}, check=check)
 
-    def start_agent(self) -> subprocess.Popen[str]:
-        """Start guest_files/agent.py, which ends when its input is closed."""
+    def start_agent(self) -> Agent:
+        """Start guest_files/agent.py."""
         enter = ["nsenter", f"--target={self._pid}", "--user", "--net", "--preserve-credentials"]
-        argv = [*enter, sys.executable, str(FILES / "agent.py"), self.name]
-        return subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        return Agent([*enter, sys.executable, str(FILES / "agent.py"), self.name])
 
     def interface(self) -> dict[str, Any]:
         """Return eth0 with its addresses, as `ip -json` shows it."""

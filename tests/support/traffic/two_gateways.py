@@ -20,7 +20,9 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import free_port
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain, wait_for_flows
 from ansible_collections.northbound.ovn.tests.support.traffic.site_hosts import Guest, Outside
 from ansible_collections.northbound.ovn.tests.support.traffic.wire import Lines, Wire
 
@@ -29,7 +31,7 @@ from ansible_collections.northbound.ovn.tests.support.traffic.wire import Lines,
 ACTIVE, STANDBY, HYPERVISOR = "gw1", "gw2", "hv1"
 PLACES = {"web-1": STANDBY, "web-2": HYPERVISOR}
 PORT = 80
-PATIENCE = 60  # seconds after which a packet counts as lost
+_BFD_MULTIPLIER = 60  # the seconds after which a silent chassis counts as down
 _OUTSIDE = "outside"  # the port of the physical router
 _NEXT_HOPS = ["198.51.100.254/24", "2001:db8::1/64"]
 _GATEWAYS = ["172.29.1.1", "fd00:1::1"]
@@ -65,7 +67,7 @@ def two_gateways(directory: Path, release: str) -> Iterator[tuple[Site, Lines]]:
         stack.callback(lines.stop)
         lines.host(_OUTSIDE)
         # a daemon that stalls on a busy machine must not cause a failover
-        site.nb.ctl("set", "NB_Global", ".", f"options:bfd-mult={PATIENCE}")
+        site.nb.ctl("set", "NB_Global", ".", f"options:bfd-mult={_BFD_MULTIPLIER}")
         for number, name in enumerate((ACTIVE, STANDBY, HYPERVISOR), 1):
             address = f"172.29.0.{number}"
             site.chassis[name] = Chassis(directory, site.sb, name, address, suites()[release])
@@ -142,24 +144,27 @@ class Traffic:
             self._send(_OUTSIDE, self.outside.request(address, PORT))
 
     def run_until(self, is_done: Callable[[], object], what: str) -> None:
-        """Let the hosts answer until a condition holds.
-
-        The time that this process spends or stalls outside its pauses does not count.
-        """
-        for dummy in range(round(PATIENCE / _POLL)):
-            if is_done():
-                return
-            self._step()
-        raise TimeoutError(f"{what}: not within {PATIENCE} s")
+        """Let the hosts answer until a condition holds."""
+        self._run(is_done, what, EVENT_TIMEOUT)
 
     def run_for(self, seconds: float) -> None:
         """Let the hosts answer for some time."""
         end = time.monotonic() + seconds
-        while time.monotonic() < end:
+        self._run(lambda: time.monotonic() >= end, "the time has passed", seconds + EVENT_TIMEOUT)
+
+    def drain(self) -> None:
+        """Let the hosts receive all frames that are in transit, so that `impostors` is complete."""
+        drain()
+        self._step()
+
+    def _run(self, is_done: Callable[[], object], what: str, seconds: float) -> None:
+        def step() -> object:
             self._step()
+            return is_done()
+
+        wait_for(step, what, seconds, _POLL)
 
     def _step(self) -> None:
-        time.sleep(_POLL)
         for frame in self._wire.take(_OUTSIDE):
             self._send(_OUTSIDE, self.outside.receive(frame))
         for name, guest in self.guests.items():
@@ -186,6 +191,7 @@ def started_guests(site: Site, lines: Lines, workloads: dict[str, Any]) -> Itera
         site.until(name, "up", True)
     _wait_for_gateway(site)
     with closing(Wire(ports)) as wire:
+        wait_for_flows()
         traffic = Traffic(site, wire, workloads)
         traffic.run_until(lambda: all(guest.leases for guest in traffic.guests.values()), "each guest has a lease")
         yield traffic

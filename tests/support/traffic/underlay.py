@@ -14,6 +14,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, Site, 
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
+from ansible_collections.northbound.ovn.tests.support.traffic.wire import wait_for_cable
 
 _BRIDGE = "br-phys"
 
@@ -41,6 +42,7 @@ class Underlay:
         self._ovs.ctl(
             "add-port", "wire", chassis.name, "--", "set", "Interface", chassis.name, f"options:pstream=punix:{socket}"
         )
+        wait_for(socket.exists, f"the cable of {chassis.name}")
         bridge = ["add-br", _BRIDGE, "--", "set", "Bridge", _BRIDGE, f'other-config:hwaddr="{_mac(number)}"']
         chassis.ovs.ctl(
             *bridge,
@@ -58,6 +60,7 @@ class Underlay:
             lambda: chassis.ovs.row("Interface", ["name", "==", _BRIDGE])["mac_in_use"] == _mac(number),
             f"{chassis.name} has {_BRIDGE}",
         )
+        wait_for_cable(chassis.directory, "wire")
         _appctl(chassis, "netdev-dummy/ip4addr", _BRIDGE, f"192.168.0.{number}/24")
         _appctl(chassis, "ovs/route/add", "192.168.0.0/24", _BRIDGE)
         chassis.ovs.ctl("set", "Open_vSwitch", ".", f"external_ids:ovn-encap-ip=192.168.0.{number}")

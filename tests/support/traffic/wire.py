@@ -8,7 +8,6 @@ tests.
 from __future__ import annotations
 
 import struct
-import time
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -27,8 +26,16 @@ def control(directory: Path) -> Rpc:
     return Rpc(path)
 
 
+def wait_for_cable(directory: Path, port: str) -> None:
+    """Wait until a port of the switch in this directory is connected to its socket. Until then, it loses packets."""
+    with control(directory) as rpc:
+        wait_for(lambda: f"{port}: connected" in rpc.call("netdev-dummy/conn-state"), f"{port} is connected")
+
+
 class Wire:
     """Ports of one or several Open vSwitches. Their outgoing packets are recorded.
+
+    The records are complete after `barrier.drain`.
 
     :param ports: the Open vSwitch of each port.
     """
@@ -75,14 +82,6 @@ class Wire:
         """Return the length of each port's record."""
         return {port: path.stat().st_size for port, path in self._files.items()}
 
-    def settle(self, seconds: float = 0.3) -> None:
-        """Wait until no port has received a packet for some time."""
-        sizes, since = self.sizes(), time.monotonic()
-        while time.monotonic() - since < seconds:
-            time.sleep(0.005)
-            if (now := self.sizes()) != sizes:
-                sizes, since = now, time.monotonic()
-
 
 class Lines:
     """The cables between chassis, and to the hosts of the physical network: a switch `net`, to which each chassis
@@ -118,6 +117,7 @@ class Lines:
             lambda: ovs.row("Interface", ["name", "==", "br-phys"])["mac_in_use"] != ["set", []],
             f"the bridge of {name}",
         )
+        wait_for_cable(ovs.directory, port)
         rpc = control(ovs.directory)
         rpc.call("netdev-dummy/ip4addr", "br-phys", f"{ip}/24")
         rpc.call("ovs/route/add", f"{ip}/24", "br-phys")

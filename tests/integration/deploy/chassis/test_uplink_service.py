@@ -38,6 +38,14 @@ cd "$1"
 python=$2 program=$3 uplinks=$4 advertise=$5
 apply() { "$python" -c "$program" "$1" >/dev/null; }
 check() { "$python" -c "$program" "$uplinks" check; }
+# arrives NAMESPACE ADDRESS: the kernel forwards a ping while it is sent, so the receiver has counted it afterwards.
+echoes() { ip netns exec $1 nstat --ignore --noupdate --zeros IcmpInEchos; }
+arrives() {
+    before=$(echoes $1)
+    ip netns exec up-ex ping -c 1 -W 0.01 $2 >/dev/null || test $? = 1
+    if [ "$(echoes $1)" = "$before" ]; then echo dropped; else echo passes; fi
+    echo
+}
 echo 0 | tee /proc/sys/net/ipv4/ip_forward /proc/sys/net/ipv6/conf/all/forwarding \
     /proc/sys/net/ipv6/conf/default/accept_dad >/dev/null
 ip link add name eth0 address f2:00:00:00:00:01 mtu 9000 type veth peer name wire
@@ -109,7 +117,7 @@ def test_forwarding_keeps_the_routes_of_router_advertisements() -> None:
 OUTSIDE = """
 ip address add 192.0.2.21/24 dev eth0; ip link set dev eth0 up
 move() { ip netns add $1; ip link set dev $1 netns $1 up; ip -netns $1 address add $2/24 dev $1; }
-show() { ip netns exec up-ex ping -c 1 $1 ${2-192.0.2.31} >/dev/null && echo passes || echo dropped; echo; }
+show() { ip netns exec up-ex ping -c 1 $1 192.0.2.31 >/dev/null && echo passes || echo dropped; echo; }
 apply "$uplinks"
 move wire 192.0.2.31; move up-ex 192.168.250.2; ip -netns up-ex route add default via 192.168.250.1
 """
@@ -157,7 +165,7 @@ def test_packets_pass_a_firewall_that_drops_all_others(firewall: str) -> None:
     script = f"""
         {OUTSIDE}
         {firewall}
-        show -W1
+        arrives wire 192.0.2.31
         apply "$uplinks"; show -w60
         apply []; nft list ruleset | grep -c northbound || true
     """
@@ -215,7 +223,7 @@ def test_drop_rules_of_the_host_still_apply(firewall: str) -> None:
         {OUTSIDE}
         ip -netns wire address add 192.0.2.32/24 dev wire
         {firewall}
-        apply "$uplinks"; show -w60; show -W1 192.0.2.32
+        apply "$uplinks"; show -w60; arrives wire 192.0.2.32
         nft --handle --stateless list ruleset >/run/first; apply "$uplinks"
         nft --handle --stateless list ruleset | cmp - /run/first
         apply []; nft list ruleset | grep -c northbound || true
@@ -395,16 +403,12 @@ def test_bridges_of_docker_with_any_name_stay_closed() -> None:
             ip -netns $1 address add $2.2/24 dev $1
             ip -netns $1 route add default via $2.1
         }
-        show() {
-            apply "$uplinks"
-            ip netns exec up-ex ping -c 1 $1 172.29.7.2 >/dev/null && echo passes || echo dropped
-            echo
-        }
         ip link add name appnet up type bridge; ip link set dev eth0 master appnet up
         ip address add 172.29.7.1/24 dev appnet
         apply "$uplinks"; move wire 172.29.7; move up-ex 192.168.250
-        iptables -P FORWARD DROP; show -w60
-        iptables -N DOCKER; iptables -I FORWARD -o appnet -j DOCKER; show -W1
+        iptables -P FORWARD DROP; apply "$uplinks"
+        ip netns exec up-ex ping -c 1 -w 60 172.29.7.2 >/dev/null; arrives wire 172.29.7.2
+        iptables -N DOCKER; iptables -I FORWARD -o appnet -j DOCKER; apply "$uplinks"; arrives wire 172.29.7.2
     """
     assert isolated(script, mac="02:00:00:00:00:01", host={"addresses": ["192.168.250.1/24"], "forward": []}) == [
         "passes",

@@ -9,8 +9,10 @@ from pathlib import Path
 
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.pauses import without_pauses
 from ansible_collections.northbound.ovn.tests.support.programs import program
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
 
 def test_ping(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
@@ -23,12 +25,13 @@ def test_ping(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
         host.module("vif", {"name": name, "iface_id": name, "netns": name, "mac": mac, "addresses": [f"{address}/24"]})
     assert host.module("internal_host_info", {"name": "connections"})["connections"] == []
 
-    host.run("ip", "netns", "exec", "web-1", "ping", "-n", "-c", "3", "-i", "0.2", "-W", "2", "10.1.0.12")
+    ping(host, "web-1", "10.1.0.12")
     found = host.module("internal_host_info", {"name": "connections"})["connections"]
     ends = {(row["port"], row["protocol"], row["source"], row["destination"], row["number"]) for row in found}
     assert ("web-1", "icmp", "10.1.0.11", "10.1.0.12", 8) in ends
 
-    assert "connection tracking" in host.module("controller_info", {})["checked"]
+    with without_pauses():
+        assert "connection tracking" in host.module("controller_info", {})["checked"]
     host.run(
         program("ovs-appctl"),
         "-t",
@@ -36,7 +39,8 @@ def test_ping(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
         "dpctl/ct-set-maxconns",
         "1",
     )
-    (full,) = host.module("controller_info", {})["findings"]
+    with without_pauses():
+        (full,) = host.module("controller_info", {})["findings"]
     assert (full["code"], full["seen"].partition(" of ")[2]) == ("conntrack_full", "1 entries.")
     command = full["remedy"].partition("the output of ")[2].partition(",")[0].split()
     control = str(host.directory / f"ovs-vswitchd.{host.vswitchd.pid}.ctl")

@@ -18,6 +18,7 @@ from ansible_collections.northbound.ovn.tests.support.container_host import Cont
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
 CONF = {"cniVersion": "1.1.0", "name": "ovn", "type": "northbound-ovn"}
 ANNOTATIONS = "io.kubernetes.cri.pod-annotations"
@@ -98,7 +99,7 @@ def test_life_of_a_container(host: ContainerHost) -> None:
         {"address": "fd00::11/64", "interface": 1, "gateway": "fd00::1"},
     ]
     assert made["routes"] == [{"dst": "0.0.0.0/0", "gw": "10.1.0.1"}, {"dst": "::/0", "gw": "fd00::1"}]
-    assert " 0% packet loss" in host.run("ip", "netns", "exec", "one", "ping", "-n", "-c", "2", "-W", "2", "10.1.0.1")
+    ping(host, "one", "10.1.0.1", count=2)
 
     checked = {"prevResult": made}
     assert call(host, "CHECK", checked) == (0, None)

@@ -101,7 +101,7 @@ def before_ip(host: DriverHost, word: str, script: str) -> str:
 
 
 def pings(host: DriverHost, container: str) -> bool:
-    return " 1 received" in host.run("ip", "netns", "exec", container, "ping", "-nc1", "-W10", "10.1.0.1")
+    return " 1 received" in host.run("ip", "netns", "exec", container, "ping", "-nc1", f"-W{EVENT_TIMEOUT}", "10.1.0.1")
 
 
 @pytest.mark.nightly

@@ -18,7 +18,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import C
 from ansible_collections.northbound.ovn.tests.support.container_host import ENTRY_SCRIPTS, FILES, ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
-from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain
+from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
 HOST, HOST6, HOST_MAC = "10.1.0.200", "fe80::200", "02:00:00:00:99:01"
 ALL = {"ARP", "IPv4", "IPv6"}
@@ -79,11 +81,12 @@ def reached(host: ContainerHost, device: str = "veth1", opened: bool = True) -> 
 
     before = counters()
     send(HOST)  # begins with ARP
+    drain()
     arp = "10.1.0.11" in host.run("ip", "neighbor", "show", "dev", device)
     for address in (HOST, HOST6):
         host.run(*inside, "ip", "neighbor", "replace", address, "lladdr", HOST_MAC, "dev", "eth0")
     send(HOST, f"{HOST6}%eth0")
-    assert " 0% packet loss" in host.run(*inside, "ping", "-n", "-c", "1", "-W", "10", "10.1.0.1")
+    ping(host, "one", "10.1.0.1")
     return {name for name, count in counters().items() if count > before[name]} | ({"ARP"} if arp else set())
 
 
@@ -142,7 +145,7 @@ def test_service(host: ContainerHost) -> None:
             plug(host)
             wait_for(lambda: has_filter(host), "the new device has the filter")
             assert not reached(host)
-            assert " 0% packet loss" in host.run("ping", "-n", "-c", "1", "-W", "10", "10.1.0.11")
+            assert " 0% packet loss" in host.run("ping", "-n", "-c", "1", "-W", str(EVENT_TIMEOUT), "10.1.0.11")
             host.run("ip", "link", "delete", "veth1")
             add_device(host)
             wait_for(lambda: has_filter(host), "the recreated device has the filter")

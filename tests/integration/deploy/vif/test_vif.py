@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
 MAC = "02:00:00:00:00:01"
 ONE = {
@@ -152,7 +153,7 @@ def test_two_workloads_reach_each_other(host: Sandbox) -> None:
             "addresses": ["10.1.0.12/24"],
         },
     )
-    assert " 0% packet loss" in host.run("ip", "netns", "exec", "vm1", "ping", "-n", "-c", "2", "-W", "2", "10.1.0.12")
+    ping(host, "vm1", "10.1.0.12", count=2)
 
 
 @pytest.mark.slow
@@ -211,9 +212,7 @@ def test_recreated_device(host: Sandbox) -> None:
         host.run("ip", "-netns", "vm1", "address", "add", "10.1.0.11/24", "dev", "eth1")
         host.run("ip", "-netns", "vm1", "link", "set", "eth1", "up")
         assert step(host, {**args, "external_ids": keys})["row"]["external_ids"]["mine"] == "1"
-        assert " 0% packet loss" in host.run(
-            "ip", "netns", "exec", "vm1", "ping", "-n", "-c", "2", "-W", "2", "10.1.0.12"
-        )
+        ping(host, "vm1", "10.1.0.12", count=2)
         host.run("ip", "link", "delete", "veth1")
         wait_for(
             lambda: host.ovs.row("Interface", ["name", "==", "veth1"])["ifindex"] == 0, "Open vSwitch misses the device"

@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.o
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.path import PathInfo
 from ansible_collections.northbound.ovn.tests.support.container_host import ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import wait_for_flows
 
 pytestmark = pytest.mark.slow
 # It closes the connections to port 80, keeps those to 81 without a reply, and accepts none to 82.
@@ -54,6 +55,7 @@ def _host(directory, nb, sb):
 @pytest.fixture(name="path")
 def _path(host, nb, sb, request):
     nb.ctl("--wait=hv", "sync")
+    wait_for_flows()
     question = {
         "from": "web-1",
         "to": "web-2",
@@ -69,6 +71,7 @@ def options_of(path_info):
 
 
 def explain(host, path, seconds=1):
+    wait_for_flows()
     test = host.module("internal_packet_test", {**options_of(path), "count": 5, "seconds": seconds})
     return explained(path, {}, {"h1": test}, "")
 

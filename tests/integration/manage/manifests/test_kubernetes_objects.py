@@ -29,6 +29,7 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain, wait_for_flows
 from ansible_collections.northbound.ovn.tests.support.traffic.fabric import Answer, Fabric
 from ansible_collections.northbound.ovn.tests.support.traffic.frames import packet
 
@@ -269,7 +270,6 @@ def test_source_ranges_and_marks(fabric: Fabric) -> None:
                 ) == arrives
             sizes = fabric.wire.sizes()
             assert shown(fabric, "rack-web-2", "rack-web-1", 80) != set()
-            fabric.wire.settle()
             assert {frame[15] >> 2 for frame in fabric.wire.seen("rack-web-1", sizes["rack-web-1"])} == {10}
 
 
@@ -441,6 +441,7 @@ def test_policies_of_an_earlier_release(fabric: Fabric) -> None:
             "topology", {"remotes": fabric.site.nb.remotes, "document": document, "owner": "move", "prune": True}
         )
         fabric.site.settle("hv")
+        wait_for_flows()
 
     def send(stopped: Event, sent: list[str]) -> None:
         number = 0
@@ -474,7 +475,7 @@ def test_policies_of_an_earlier_release(fabric: Fabric) -> None:
         )
         stopped.set()
         sending.result()
-    fabric.wire.settle()
+    drain()
     received = b"".join(fabric.wire.seen("rack-web-2", before))
     assert [text for text in sent if text.encode() in received] == [
         text for text in sent if text.startswith("rack-web-1")

@@ -18,6 +18,7 @@ from ansible_collections.northbound.ovn.tests.support.guides.network_guides impo
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traffic.guest_lab import (
     OUTSIDE_NAME,
     PRIVATE_ETC,
@@ -186,8 +187,8 @@ def test_link_local_addresses_can_be_restricted(lab: Lab) -> None:
     router = guest.run("ip", "-6", "route", "show", "default").split()[2]
 
     def is_answered() -> bool:
-        return "bytes from" in guest.run(
-            "ping", "-c", "1", "-W", "2", "-I", f"{chosen}%eth0", f"{router}%eth0", check=False
+        return "bytes from" in guest.attempt(
+            "ping", "-nc1", f"-W{EVENT_TIMEOUT}", "-I", f"{chosen}%eth0", f"{router}%eth0"
         )
 
     guest.until(is_answered, "can use the address of its choice")
@@ -218,10 +219,11 @@ def test_ipv6_only_guest_gets_its_domain(lab: Lab) -> None:
 
 
 def lease(lab: Lab, name: str, mac: str) -> dict[str, str]:
-    """Return what the DHCP client of a new guest is told within some tries; nothing without a server."""
+    """Return what the DHCP client of a new guest is told; nothing without a server."""
     guest = lab.boot(name, System("ip link set eth0 up; sleep infinity", {"etc/show": "#!/bin/sh\nenv\n"}), mac)
-    client = "chmod +x /etc/show; busybox udhcpc -f -n -q -t 3 -T 1 -O bootfile -s /etc/show"
-    lines = guest.run("sh", "-c", client, check=False).splitlines()
+    guest.until(lambda: guest.interface()["operstate"] == "UP", "has a link")
+    client = f"chmod +x /etc/show; busybox udhcpc -f -n -q -t 1 -T {EVENT_TIMEOUT} -O bootfile -s /etc/show"
+    lines = guest.attempt("sh", "-c", client).splitlines()
     told = dict(line.split("=", 1) for line in lines if "=" in line)
     return told if "ip" in told else {}
 
@@ -263,7 +265,7 @@ def test_guest_that_may_reach_no_private_address(lab: Lab) -> None:
     wait_for(
         lambda: [row["status"] for row in lab.site.sb.rows("Service_Monitor")] == ["online"] * 2, "the checks pass"
     )
-    assert glibc_lookup(guest, OUTSIDE_NAME) == []
+    assert not guest.attempt("getent", "ahosts", OUTSIDE_NAME)
     for address in WORLD:
         assert "Connection refused" in guest.run("sh", "-c", f"busybox nc -w 60 {address} 80 2>&1", check=False)
     check_renewal(guest)

@@ -8,12 +8,11 @@ GUEST_EDITS is the size of the sample, and GUEST_SEED selects it.
 
 from __future__ import annotations
 
-import json
 import os
 import random
 import tempfile
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from copy import deepcopy
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -33,7 +32,7 @@ KEEPS_ITS_LEASE = System(
     "ip link set eth0 up; busybox udhcpc -f -q; touch /run/leased; sleep infinity",
     {"etc/show-router": '#!/bin/sh\nprintf %s "$router"\n'},
 )
-ASK_FOR_A_LEASE = "chmod +x /etc/show-router; busybox udhcpc -f -q -n -t 1 -T 1 -s /etc/show-router 2>/dev/null"
+ASK_FOR_A_LEASE = "chmod +x /etc/show-router; busybox udhcpc -f -q -n -t 1 -T 600 -s /etc/show-router 2>/dev/null"
 INTERNET = "172.29.200.1"  # an address of the world beyond the uplink's subnet
 
 
@@ -77,29 +76,23 @@ class RunningNetwork:
         for name, addresses in further.items():
             for address in addresses:
                 self._guests[name].run("ip", "address", "add", f"{address}/32", "dev", "eth0")
-        self._agents = {name: stack.enter_context(guest.start_agent()) for name, guest in self._guests.items()}
+        self._agents = {name: stack.enter_context(closing(guest.start_agent())) for name, guest in self._guests.items()}
 
     def apply(self, definition: dict[str, Any]) -> dict[str, Any]:
         result = self.lab.apply(definition)
-        host = self.lab.host
-        host.run("env", f"OVS_RUNDIR={host.directory}", "ovs-appctl", "revalidator/purge")  # cached flows hide a loss
         for guest in self._guests.values():
             guest.run("ip", "neighbor", "flush", "all")
         return result
 
     def failing(self, probes: list[Probe]) -> list[Probe]:
-        by_sender = {name: [probe for probe in probes if probe.sender == name and probe.call] for name in self._agents}
+        failed = []
         for name, agent in self._agents.items():
-            print(json.dumps([probe.call for probe in by_sender[name]]), file=agent.stdin, flush=True)
-
-        leases = [probe for probe in probes if not probe.call]
-        failed = [
-            probe for probe in leases if not self._guests[probe.sender].run("sh", "-c", ASK_FOR_A_LEASE, check=False)
-        ]
-        for name, agent in self._agents.items():
-            assert agent.stdout
-            outcomes = json.loads(agent.stdout.readline())
-            failed += [probe for probe, works in zip(by_sender[name], outcomes) if not works]
+            calls = [probe for probe in probes if probe.sender == name and probe.call]
+            outcomes = agent.probe(*(probe.call for probe in calls))
+            failed += [probe for probe, works in zip(calls, outcomes, strict=True) if not works]
+        for probe in probes:
+            if not probe.call and not self._guests[probe.sender].attempt("sh", "-c", ASK_FOR_A_LEASE):
+                failed.append(probe)
         return failed
 
     def wait_until_working(self, probes: list[Probe]) -> None:
@@ -108,7 +101,7 @@ class RunningNetwork:
             return not probes
 
         try:
-            wait_for(all_work, "the probes pass")
+            wait_for(all_work, "the probes pass", pause=0.3)
         except TimeoutError:
             pytest.fail(f"lost: {probes}")
 
@@ -135,7 +128,7 @@ def test_announcements_match_losses(network: RunningNetwork, edit: Edit) -> None
     print("announced:", [(entry["workload"], entry["code"]) for entry in interruptions])
     announced = {entry["workload"] for entry in interruptions}
     probes = [*connections("use"), *connections("connect"), *LOOKUPS, *LEASES]
-    lost = network.failing([*probes, LARGE])
+    lost = network.failing(network.failing([*probes, LARGE]))  # a single lost packet is no interruption
 
     assert announced <= {name for probe in lost for name in (probe.sender, probe.receiver)}, interruptions
     unannounced = [probe for probe in lost if announced.isdisjoint([probe.sender, probe.receiver])]

@@ -5,8 +5,7 @@
 
 from __future__ import annotations
 
-import json
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_site, team
@@ -71,17 +70,15 @@ def test_client_that_chooses_a_forwarded_port(release, directory):
         lab = Lab(directory, release, stack)
         world = lab.boot_world()
         desk = lab.boot("desk", System(DESK, {}), lab.apply(OFFICE)["workloads"]["desk"]["mac"])
-        stack.enter_context(world.start_agent())
-        agent = stack.enter_context(desk.start_agent())
+        stack.enter_context(closing(world.start_agent()))
+        agent = stack.enter_context(closing(desk.start_agent()))
 
         def echoes(verb):
-            print(json.dumps([[verb, WORLD[0], 7000]]), file=agent.stdin, flush=True)
-            return json.loads(agent.stdout.readline()) == [True]
+            return agent.probe([verb, WORLD[0], 7000]) == [True]
 
         desk.run("sh", "-c", "echo 61000 62000 >/proc/sys/net/ipv4/ip_local_port_range")
         wait_for(lambda: echoes("hold"), "a connection from a port outside the later range")
         lab.apply({**OFFICE, "workloads": {**OFFICE["workloads"], "files": {"forward": {FORWARDED: 21}}}})
-        lab.host.run("env", f"OVS_RUNDIR={lab.host.directory}", "ovs-appctl", "revalidator/purge")
         wait_for(lambda: echoes("use"), "the connection survives")
 
         for server in WORLD:

@@ -172,6 +172,7 @@ def outlast_timers(directory: Path, release: str, is_shortened: bool) -> None:
                 lambda: all(guest.leases >= 3 for guest in guests), "each guest has renewed its lease twice"
             )
             assert all(guest.connections for guest in guests), "the load balancer uses each backend"
+            traffic.drain()
             assert not traffic.impostors
 
 

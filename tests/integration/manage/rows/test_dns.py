@@ -12,10 +12,11 @@ from pathlib import Path
 import pytest
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
+from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import program
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
+from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain, wait_for_flows
 
 MODULE = "dns"
 NAME = '"northbound.ovn:name"'
@@ -284,6 +285,7 @@ def test_ovn_replies(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
         chassis.ovs.ctl(*plug, f"options:tx_pcap={sent}")
         nb.ctl("wait-until", "Logical_Switch_Port", "web-1", "up=true")
         nb.ctl("--wait=hv", "sync")
+        wait_for_flows()
         control = next(chassis.directory.glob("ovs-vswitchd.*.ctl"))
         for name, type_, answers in (
             ("web-1.example.org", A, v4),
@@ -292,7 +294,7 @@ def test_ovn_replies(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
         ):
             before = sent.stat().st_size
             run(program("ovs-appctl"), "-t", control, "netdev-dummy/receive", "web-1", _query(name, type_))
-            wait_for(lambda before=before: sent.stat().st_size > before, f"an answer to {name}")
+            drain()
             frame = sent.read_bytes()[before + 16 :]  # without the header of the record in the file
             for answer in answers:
                 assert struct.pack("!HHIH", type_, 1, 3600, len(answer)) + answer in frame[HEADERS:], (name, frame)

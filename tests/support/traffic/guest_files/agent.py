@@ -1,25 +1,32 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs in a guest's network namespace: echoes on port 7000, and answers each line of probes with their outcomes."""
+"""Runs in a guest's network namespace, and echoes on port 7000.
+
+Each line of the input starts some probes, which have no timeout. It also ends the probes of the line before, and is
+answered with their outcomes.
+"""
 
 from __future__ import annotations
 
 import json
+import os
+import select
 import socket
 import sys
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from threading import Thread
 
 PORT = 7000
-SECONDS = 1.5
+MAX_PROBES = 100  # of one line
 IP_MTU_DISCOVER = 10
 NEVER_FRAGMENT = 3
 
 held: dict[tuple[str, int], socket.socket] = {}
 streams: dict[tuple[str, int], socket.socket] = {}
 listeners: list[socket.socket] = []
+give_up = os.eventfd(0)  # readable while the probes must end
 
 
 def echo(connection: socket.socket) -> None:
@@ -53,21 +60,45 @@ def serve_udp(server: socket.socket) -> None:
             server.sendto(sys.argv[1].encode(), server.recvfrom(2000)[1])
 
 
+def wait(connection: socket.socket, event: int) -> None:
+    """Wait until a socket is readable or writable, or fail when the probes end."""
+    poll = select.poll()
+    poll.register(connection, event)
+    poll.register(give_up, select.POLLIN)
+    if connection.fileno() not in dict(poll.poll()):
+        raise OSError("no reply")
+
+
+def receive(connection: socket.socket) -> bytes:
+    """Return the next data."""
+    wait(connection, select.POLLIN)
+    return connection.recv(2000)
+
+
+def open_connection(connection: socket.socket, address: str, port: int) -> None:
+    """Connect a TCP socket. If that is refused, the next call of `send` fails."""
+    connection.setblocking(False)
+    connection.connect_ex((address, port))
+    wait(connection, select.POLLOUT)
+
+
 def is_echoed(connection: socket.socket) -> bool:
     """Whether a connection works."""
     connection.send(b"x")
-    return bool(connection.recv(99))
+    return bool(receive(connection))
 
 
 def connect(address: str, port: int) -> bool:
     """Try a new connection."""
-    with socket.create_connection((address, port), SECONDS) as connection:
+    with socket.socket() as connection:
+        open_connection(connection, address, port)
         return is_echoed(connection)
 
 
 def hold(address: str, port: int) -> bool:
     """Open a connection for `use`."""
-    held[address, port] = socket.create_connection((address, port), SECONDS)
+    held[address, port] = socket.socket()
+    open_connection(held[address, port], address, port)
     return use(address, port)
 
 
@@ -79,10 +110,9 @@ def use(address: str, port: int) -> bool:
 def ask(address: str, port: int, request: bytes) -> bytes:
     """Return the reply to a datagram."""
     with socket.socket(type=socket.SOCK_DGRAM) as client:
-        client.settimeout(SECONDS)
         client.setsockopt(socket.IPPROTO_IP, IP_MTU_DISCOVER, NEVER_FRAGMENT)
         client.sendto(request, (address, port))
-        return client.recv(2000)
+        return receive(client)
 
 
 def stream(address: str, port: int, receiver: str) -> bool:
@@ -90,9 +120,8 @@ def stream(address: str, port: int, receiver: str) -> bool:
     if (address, port) not in streams:
         streams[address, port] = socket.socket(type=socket.SOCK_DGRAM)
     client = streams[address, port]
-    client.settimeout(SECONDS)
     client.sendto(b"x", (address, port))
-    return client.recv(99).decode() == receiver
+    return receive(client).decode() == receiver
 
 
 def resolve(server: str, name: str) -> bool:
@@ -121,9 +150,14 @@ def main() -> None:
     datagrams.bind(("", PORT))
     Thread(target=serve_udp, args=(datagrams,), daemon=True).start()
     listen(True)
-    with ThreadPoolExecutor(20) as pool:
+    running: list[Future[bool]] = []
+    with ThreadPoolExecutor(MAX_PROBES) as pool:
         for line in sys.stdin:
-            print(json.dumps(list(pool.map(attempt, json.loads(line)))), flush=True)
+            os.eventfd_write(give_up, 1)
+            outcomes = [probe.result() for probe in running]
+            os.eventfd_read(give_up)
+            running = [pool.submit(attempt, probe) for probe in json.loads(line)]
+            print(json.dumps(outcomes), flush=True)
 
 
 if __name__ == "__main__":
