@@ -16,6 +16,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.project.packet_tests import sends_packets
 
 
 @dataclass(frozen=True)
@@ -26,6 +27,7 @@ class Case:
     :param needs_sid: it has this marker, or no case repeats it on a stable release.
     """
 
+    item: pytest.Item
     markers: frozenset[str]
     is_newest: bool
     needs_sid: bool
@@ -73,6 +75,11 @@ def _timers(case: Case) -> bool:
     return case.has("real_timers")
 
 
+def _packets(case: Case) -> bool:
+    """Every night, with `--pause-daemons`: the tests that send packets, on one release."""
+    return _all(case) and case.is_newest and sends_packets(case.item)
+
+
 PARTS: dict[str, Callable[[Case], bool]] = {
     "all": _all,
     "change": _change,
@@ -80,6 +87,7 @@ PARTS: dict[str, Callable[[Case], bool]] = {
     "sid": _sid,
     "long": _long,
     "timers": _timers,
+    "packets": _packets,
 }
 
 
@@ -104,7 +112,7 @@ def _cases(items: Sequence[pytest.Item]) -> dict[pytest.Item, Case]:
         newest = max(releases.values())
         for item, release in releases.items():
             markers = frozenset(marker.name for marker in item.iter_markers())
-            cases[item] = Case(markers, release == newest, is_only_on_sid or "needs_sid" in markers)
+            cases[item] = Case(item, markers, release == newest, is_only_on_sid or "needs_sid" in markers)
     return cases
 
 
