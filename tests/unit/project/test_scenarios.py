@@ -231,3 +231,8 @@ def test_actions_are_pinned() -> None:
     ]
     assert actions
     assert [action for action in actions if not re.fullmatch(r"\S+@[0-9a-f]{40} # v[\d.]+", action)] == []
+
+
+def test_readme_gives_the_minutes_of_each_scenario() -> None:
+    listed = re.findall(r"(?m)^\| `(\w+)` \| \d+ \|", (ROOT / "molecule/README.md").read_text())
+    assert sorted(listed) == sorted(path.parent.name for path in ROOT.glob("molecule/*/molecule.yml"))
