@@ -264,13 +264,23 @@ def test_skipped_imports_do_not_replace_results(directory: Path) -> None:
     ] == []
 
 
-def test_guides_call_no_internal_module(documentation: dict[str, Any]) -> None:
-    """The short description of a module that is only a step of a role or playbook begins with "Internal:"."""
-    internal = {module for module, doc in documentation.items() if doc["short_description"].startswith("Internal: ")}
-    guides = "\n".join(
-        path.read_text()
-        for pattern in ("README.md", "docs/**/*.md", "roles/*/README.md", "examples/**/*.yml")
-        for path in ROOT.glob(pattern)
-    )
-    assert internal == {module for module in MODULES if module.startswith("internal_")}
-    assert not internal & set(re.findall(r"northbound\.ovn\.(\w+)", guides))
+def test_internal_modules_look_internal(documentation: dict[str, Any]) -> None:
+    assert "internal_plan" in documentation
+    for module, doc in documentation.items():
+        is_internal = module.startswith("internal_")
+        assert doc["short_description"].startswith("Internal: ") == is_internal, module
+        assert ("can change or disappear in any release" in str(doc.get("notes"))) == is_internal, module
+
+
+def test_nothing_public_names_an_internal_plugin(documentation: dict[str, Any]) -> None:
+    """Only the pages for developers and the READMEs of internal roles may name one."""
+    plugins = [*ROOT.glob("plugins/modules/*.py"), *ROOT.glob("plugins/filter/*"), *ROOT.glob("plugins/inventory/*")]
+    internal = {path.stem for path in plugins if path.stem.startswith("internal_")}
+    pages = [ROOT / "README.md", *ROOT.glob("examples/**/*.yml"), *ROOT.glob("examples/**/*.md")]
+    pages += [path for path in ROOT.glob("docs/**/*.md") if path.parent.name != "development"]
+    pages += [ROOT / "roles" / role / name for role in ROLES for name in ("README.md", "meta/argument_specs.yml")]
+    pages += [path for path in plugins if path.is_file() and path.stem not in internal]
+    texts = {str(path): path.read_text() for path in pages}
+    texts |= {module: str(doc) for module, doc in documentation.items() if module not in internal}  # with fragments
+    for place, text in texts.items():
+        assert not internal & set(re.findall(r"\binternal_\w+", text)), place
