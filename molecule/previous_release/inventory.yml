@@ -6,6 +6,7 @@ all:
     lab_prefix: ovn-previous
     lab_suite: trixie
     lab_net: "10.217"
+    lab_offline: true
 
     lab_release: "{{ lookup('ansible.builtin.env', 'LAB_RELEASE') | default('d9a54bf', true) }}"
     lab_roles_only: "{{ lookup('ansible.builtin.env', 'LAB_ROLES_ONLY') | default(false, true) | bool }}"
