@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.database_host import cluster
 from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
+from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
@@ -348,10 +348,16 @@ def test_full_disk(directory: Path) -> None:
     assert [found[state] for state in states] == [1, 1]
     member.fill_disk()
     write = ["OVN_Northbound", {"op": "insert", "table": "Logical_Switch", "row": {"name": "web"}}]
-    # gets no reply
-    run(program("ovsdb-client"), "-t", "2", "transact", f"unix:{member.socket}", json.dumps(write), check=False)
-    found = metrics(directory, "--role=central")
-    assert [found[state] for state in states] == [0, 0]
+
+    def is_disconnected() -> bool:
+        found = metrics(directory, "--role=central")
+        return [found[state] for state in states] == [0, 0]
+
+    with subprocess.Popen([program("ovsdb-client"), "transact", f"unix:{member.socket}", json.dumps(write)]) as client:
+        try:
+            wait_for(is_disconnected, "the write has failed")
+        finally:
+            client.kill()  # it gets no reply
     servers.stop()
 
 

@@ -24,7 +24,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
-from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT, EXPIRING_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 from ovn_chassis import chassis
 from ovn_chassis.databases import Database
@@ -135,7 +135,7 @@ def test_lost_connection() -> None:
     """
     with socket.create_server(("127.0.0.1", 0)) as silent, ThreadPoolExecutor() as threads:
         silent.settimeout(EVENT_TIMEOUT)
-        southbound = Database("OVN_Southbound", [f"tcp:127.0.0.1:{silent.getsockname()[1]}"], seconds=3)
+        southbound = Database("OVN_Southbound", [f"tcp:127.0.0.1:{silent.getsockname()[1]}"], seconds=EXPIRING_TIMEOUT)
         answer = threads.submit(southbound.call, "echo", [])
         with silent.accept()[0], silent.accept()[0]:
             assert "no server of the database OVN_Southbound responds" in str(answer.exception())

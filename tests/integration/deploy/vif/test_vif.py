@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
 MAC = "02:00:00:00:00:01"
@@ -294,9 +295,10 @@ def test_settings_of_a_port(host: Sandbox, nb: Ovsdb) -> None:
     step(host, {"port": "web-1", "state": "absent"})
     assert (host.run("ls", "/etc/netns").split(), host.run("ls", "/run/netns").split()) == (["mine"], ["mine"])
 
-    missing = {"port": "a name that no interface can have", "timeout": 2}
+    missing = {"port": "a name that no interface can have"}
     assert host.module("vif", missing, check=True, warnings=True)["row"]["name"].startswith("vif")
-    assert host.module("vif", missing, fails="not_found")["failure"]["code"] == "not_found"
+    result = host.module("vif", {**missing, "timeout": EXPIRING_TIMEOUT}, fails="not_found")
+    assert result["failure"]["code"] == "not_found"
 
 
 FREE = {**ONE, "iface_id": "web-2"}  # no interface has this port
