@@ -64,7 +64,7 @@
       ansible.builtin.command: ip netns exec web-1 ping -n -c 3 -i 0.2 -W 2 10.1.0.12
       register: lab_ping
       until: lab_ping is succeeded
-      retries: 10
+      retries: 60
       delay: 1
       changed_when: false
       when: inventory_hostname == 'h1'

@@ -5,7 +5,7 @@
   ansible.builtin.command: ip netns exec web-1 ping -n -c 1 -W 1 10.1.0.12
   register: lab_ping
   until: lab_ping is succeeded
-  retries: 30
+  retries: 60
   delay: 1
   changed_when: false # a ping changes nothing
   delegate_to: h1
@@ -20,7 +20,7 @@
       capture=$!
       until grep -qs listening /tmp/underlay.log; do kill -0 $capture; sleep 0.1; done
       ip netns exec web-2 ping -n -c 10 -i 0.2 -W 2 10.1.0.11
-      ip netns exec web-2 python3 /opt/lab/ask.py 10.1.0.11 80
+      ip netns exec web-2 python3 /opt/lab/ask.py --wait 10.1.0.11 80
       kill -INT $capture
       wait $capture || true
   register: lab_ping

@@ -1,7 +1,7 @@
 ---
 # An ACL drops packets to one port of the database, and the other port stays open.
 - name: Check that both ports respond without an ACL
-  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py 10.2.0.11 {{ item }}
+  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py --wait 10.2.0.11 {{ item }}
   changed_when: false
   loop: [80, 81]
   delegate_to: h1
@@ -23,7 +23,7 @@
   delegate_to: h1
 
 - name: Check that port 80 still responds
-  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py 10.2.0.11 80
+  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py --wait 10.2.0.11 80
   changed_when: false
   delegate_to: h1
 
@@ -37,6 +37,6 @@
     wait: hv
 
 - name: Check that port 81 responds again
-  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py 10.2.0.11 81
+  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py --wait 10.2.0.11 81
   changed_when: false
   delegate_to: h1

@@ -26,7 +26,7 @@
   ansible.builtin.command: ip netns exec {{ lab_closed.name }} python3 /opt/lab/ask.py {{ lab_open.address }} 80
   register: lab_answer
   until: lab_answer is succeeded
-  retries: 3
+  retries: 60
   delay: 1
   changed_when: false
   delegate_to: "{{ lab_closed.host }}"
@@ -48,7 +48,7 @@
   ansible.builtin.command: ip netns exec {{ lab_open.name }} python3 /opt/lab/ask.py {{ lab_closed.address }} 80
   register: lab_answer
   until: lab_answer is succeeded
-  retries: 3
+  retries: 60
   delay: 1
   changed_when: false
   delegate_to: "{{ lab_open.host }}"

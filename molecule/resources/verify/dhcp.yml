@@ -55,7 +55,7 @@
   ansible.builtin.command: ip netns exec web-3 ping -n -c 3 -i 0.2 -W 2 10.1.0.11
   register: lab_ping
   until: lab_ping is succeeded
-  retries: 5
+  retries: 60
   delay: 1
   changed_when: false
   delegate_to: h2

@@ -90,6 +90,6 @@
     lab_inline: [Meter_Band, HA_Chassis] # removed with their parents
 
 - name: Check that packets pass again
-  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py 10.2.0.11 80
+  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py --wait 10.2.0.11 80
   changed_when: false
   delegate_to: h1

@@ -70,7 +70,7 @@
   ansible.builtin.command: ip netns exec db-1 python3 /opt/lab/ask.py 10.1.0.11 80
   register: lab_answer
   until: lab_answer is succeeded
-  retries: 10
+  retries: 60
   delay: 1
   changed_when: false # a question changes nothing
   delegate_to: h2

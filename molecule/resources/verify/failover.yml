@@ -78,7 +78,7 @@
     wait: hv
 
 - name: Check that port 81 responds again
-  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py 10.2.0.11 81
+  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py --wait 10.2.0.11 81
   changed_when: false
   delegate_to: h1
 

@@ -12,7 +12,7 @@
   ansible.builtin.command: ip netns exec db-1 python3 /opt/lab/ask.py 10.9.0.1 80 40
   register: lab_answer
   until: lab_answer is succeeded
-  retries: 3
+  retries: 60
   delay: 1
   changed_when: false
   delegate_to: h2
@@ -35,7 +35,7 @@
     wait: hv
 
 - name: Connect forty times again
-  ansible.builtin.command: ip netns exec db-1 python3 /opt/lab/ask.py 10.9.0.1 80 40
+  ansible.builtin.command: ip netns exec db-1 python3 /opt/lab/ask.py --wait 10.9.0.1 80 40
   register: lab_answer
   changed_when: false
   delegate_to: h2

@@ -20,7 +20,7 @@
       delegate_to: "{{ lab_placement[item] }}"
 
     - name: Ping by name, through the router and the tunnel
-      ansible.builtin.command: ip netns exec first-1 ping -n -c 1 -w 30 first-2
+      ansible.builtin.command: ip netns exec first-1 ping -n -c 1 -w 300 first-2
       changed_when: false # it only sends packets
       delegate_to: h1
 

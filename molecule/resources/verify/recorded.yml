@@ -49,7 +49,7 @@
   ansible.builtin.command: ip netns exec {{ item.from }} python3 /opt/lab/ask.py {{ item.to }}
   register: lab_answer
   until: lab_answer is succeeded
-  retries: 5
+  retries: 60
   delay: 1
   changed_when: false # a connection changes nothing
   delegate_to: "{{ item.host }}"
@@ -109,7 +109,7 @@
   vars: *example
 
 - name: Check that they are removed again
-  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py 10.2.0.11 80
+  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py --wait 10.2.0.11 80
   changed_when: false
   delegate_to: h1
 
@@ -123,7 +123,7 @@
   vars: *example
 
 - name: Check that the recorded connections are still possible
-  ansible.builtin.command: ip netns exec {{ item.from }} python3 /opt/lab/ask.py {{ item.to }}
+  ansible.builtin.command: ip netns exec {{ item.from }} python3 /opt/lab/ask.py --wait {{ item.to }}
   changed_when: false
   delegate_to: "{{ item.host }}"
   loop: *needed

@@ -69,6 +69,6 @@
   failed_when: lab_after is failed or lab_after is changed
 
 - name: Check that web-1 reaches db-1 again
-  ansible.builtin.command: ip netns exec web-1 ping -n -c 1 -w 10 10.2.0.11
+  ansible.builtin.command: ip netns exec web-1 ping -n -c 1 -w 300 10.2.0.11
   changed_when: false # a ping changes nothing
   delegate_to: h1

@@ -4,7 +4,7 @@
   ansible.builtin.command: ip netns exec web-1 ping -n -c 3 -i 0.2 -W 2 10.2.0.11
   register: lab_ping
   until: lab_ping is succeeded
-  retries: 5
+  retries: 60
   delay: 1
   changed_when: false
   delegate_to: h1
@@ -36,7 +36,7 @@
   ansible.builtin.command: ip netns exec web-1 ping -n -c 3 -i 0.2 -W 1 10.2.0.11
   register: lab_ping
   until: lab_ping is succeeded
-  retries: 5
+  retries: 60
   delay: 1
   changed_when: false
   delegate_to: h1

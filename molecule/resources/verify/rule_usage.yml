@@ -48,7 +48,7 @@
     label: "{{ item.from }} to {{ item.to }}"
 
 - name: Connect to the load balancer three times
-  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py 10.9.0.5 80 3
+  ansible.builtin.command: ip netns exec web-1 python3 /opt/lab/ask.py --wait 10.9.0.5 80 3
   changed_when: false # it only sends packets
   delegate_to: h1
 

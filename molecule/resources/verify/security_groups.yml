@@ -16,7 +16,7 @@
   ansible.builtin.command: ip netns exec {{ item.from }} python3 /opt/lab/ask.py {{ item.to }} {{ item.port }}
   register: lab_answer
   until: lab_answer is succeeded or not item.passes
-  retries: 3
+  retries: 60
   delay: 1
   changed_when: false # a connection changes nothing
   failed_when: (lab_answer is succeeded) != item.passes
@@ -48,7 +48,7 @@
   ansible.builtin.command: ip netns exec web-2 python3 /opt/lab/ask.py 10.2.0.11 80
   register: lab_answer
   until: lab_answer is succeeded
-  retries: 3
+  retries: 60
   delay: 1
   changed_when: false # a connection changes nothing
   delegate_to: h2

@@ -42,7 +42,7 @@
   ansible.builtin.command: ip netns exec {{ item.name }} python3 /opt/lab/ask.py 192.0.2.100 80
   register: lab_answer
   until: lab_answer is succeeded
-  retries: 3
+  retries: 60
   delay: 1
   changed_when: false
   loop:

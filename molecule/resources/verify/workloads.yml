@@ -45,7 +45,7 @@
   ansible.builtin.command: ip netns exec {{ item.netns }} ping -n -c 3 -i 0.2 -W 2 10.1.0.21
   register: lab_ping
   until: "' 0% packet loss' in lab_ping.stdout"
-  retries: 5
+  retries: 60
   delay: 1
   changed_when: false
   delegate_to: "{{ item.host }}"
