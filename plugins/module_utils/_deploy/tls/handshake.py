@@ -68,6 +68,8 @@ def _handshake(context: ssl.SSLContext, server: Server, timeout: float) -> str:
                 if not secure.recv(1):
                     raise HandshakeRefused("the server closed the connection")
                 return hashlib.sha256(secure.getpeercert(binary_form=True) or b"").hexdigest()
+        except socket.timeout:
+            raise  # silence says nothing about trust
         except OSError as error:
             raise HandshakeRefused(str(error)) from error
 

@@ -233,6 +233,13 @@ def test_certificate_check(secure: Ovsdb, ca: CertificateAuthority, resolver: Re
     assert "cannot resolve the host name in ssl:unknown.test:6641" in problem
 
 
+def test_silent_server_is_not_reported_as_untrusted(ca: CertificateAuthority) -> None:
+    files = Files(**ca.identity("operator").options())
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        (problem,) = check_peers(files, [f"ssl:127.0.0.1:{listener.getsockname()[1]}"], 1)
+    assert problem.startswith("The certificate was not tested, because no server is reachable")
+
+
 # -- programs on a chassis -----------------------------------------------------------------
 
 
