@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import os
 import subprocess
-import time
 from pathlib import Path
 from typing import Any
 
@@ -69,22 +68,11 @@ class Sandbox:
         self.controller = self._daemon(
             "ovn-controller", lambda: [row for row in sb.rows("Chassis") if row["name"] == name]
         )
+        wait_for(self._has_integration_bridge, f"{name} has its integration bridge")
 
-        self._settle()
-
-    def _settle(self) -> None:
-        """Wait until the daemons have finished the writes of their start."""
-        seen, since = self.ovs.stamp(), time.monotonic()
-
-        def quiet() -> bool:
-            nonlocal seen, since
-            if self.ovs.stamp() != seen:
-                seen, since = self.ovs.stamp(), time.monotonic()
-            return time.monotonic() - since > 0.3
-
-        wait_for(
-            lambda: self.ovs.row("Open_vSwitch")["datapath_types"] != ["set", []] and quiet(), f"{self.name} is settled"
-        )
+    def _has_integration_bridge(self) -> bool:
+        """Whether ovn-controller has asked for the bridge, and ovs-vswitchd has created it."""
+        return any(row["name"] == "br-int" and isinstance(row["ofport"], int) for row in self.ovs.rows("Interface"))
 
     def _daemon(self, name: str, ready: Any) -> Daemon:
         path = program_of(self._suite, name) if self._suite else program(name)

@@ -70,7 +70,8 @@ class Host:
         """Return whether a server accepts connections at a target."""
         method, dummy, rest = target.partition(":")
         port, dummy, address = rest.partition(":")
-        found = run(program("ovsdb-client"), "-t", "3", "list-dbs", f"{method[1:]}:{address}:{port}", check=False)
+        remote = f"{method[1:]}:{address}:{port}"
+        found = run(program("ovsdb-client"), f"--timeout={EVENT_TIMEOUT}", "list-dbs", remote, check=False)
         return DB in found
 
 
@@ -200,7 +201,7 @@ def test_clients_with_a_role_cannot_change_the_listeners(hosts: list[Host]) -> N
     host.start()
     port = host.clients.split(":")[1]
     steal = '["Local_Config",{"op":"update","table":"Config","where":[],"row":{"connections":["set",[]]}}]'
-    answer = run(program("ovsdb-client"), "-t", "5", "transact", f"tcp:127.0.0.1:{port}", steal)
+    answer = run(program("ovsdb-client"), f"--timeout={EVENT_TIMEOUT}", "transact", f"tcp:127.0.0.1:{port}", steal)
     assert "permission error" in answer
     assert host.listens(host.clients)
 

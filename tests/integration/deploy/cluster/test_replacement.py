@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
-import subprocess
+import socket
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -86,17 +87,15 @@ def test_data_of_the_last_member_is_kept(hosts: list[DatabaseHost]) -> None:
 def test_rolled_back_write_is_not_restored(hosts: list[DatabaseHost], other: DatabaseHost) -> None:
     first, *others = hosts
     first.insert("web")
-    for host in others:
-        host.server.kill()  # type: ignore[union-attr]
-    # Only the leader has this write, which was never acknowledged.
-    write = f'["{DB}", {{"op": "insert", "table": "Logical_Switch", "row": {{"name": "alone"}}}}]'
-    said = subprocess.run(
-        [program("ovsdb-client"), "-t", "1", "transact", f"unix:{first.socket}", write],
-        capture_output=True,
-        check=False,
-    )
-    assert said.returncode != 0
-    first.server.kill()  # type: ignore[union-attr]
+    write = {"op": "insert", "table": "Logical_Switch", "row": {"name": "alone"}}
+    with socket.socket(socket.AF_UNIX) as client:
+        client.connect(str(first.socket))
+        for host in others:
+            host.server.kill()  # type: ignore[union-attr]
+        # Only the leader gets this write, which it cannot acknowledge.
+        client.sendall(json.dumps({"id": 1, "method": "transact", "params": [DB, write]}).encode())
+        wait_for(lambda: b'"alone"' in first.file.read_bytes(), "the leader has stored the write")
+        first.server.kill()  # type: ignore[union-attr]
     for host in others:
         host.start()
     wait_for(lambda: any(host.leads for host in others), "the others have elected a leader")
