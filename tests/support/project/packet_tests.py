@@ -18,7 +18,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 # The helpers, commands and modules that put packets into a switch that a test has started.
 _SENDERS = (
-    r"^class (Wire|Guest)\b|^def drain\(",
+    r"^class (Wire|Guest)\b|^def drain\(\)",
     r"netdev-dummy/receive|packet-out|AF_PACKET",
     r'"ping",\s*"-|\bping -',
     r'"internal_packet_test"|probe=\w|HopQuery\(',
