@@ -221,9 +221,11 @@ def test_other_hosts_of_a_physical_network(lab: Lab) -> None:
 def test_gateway_router_without_a_vlan(lab: Lab) -> None:
     """The host also uses the bridge. Frames with a tag belong to others."""
     lab.host.run("ip", "link", "set", "br-ex", "up")
+    lab.host.ovs.ctl("wait-until", "Interface", "br-ex", "admin_state=up")
     with lab.running(sys.executable, "-c", OUTSIDE):
         result, packets = lab.capture("pinned", filter="udp", packets=12)
     lab.host.run("ip", "link", "set", "br-ex", "down")
+    lab.host.ovs.ctl("wait-until", "Interface", "br-ex", "admin_state=down")
     assert sorted(result["interfaces"]) == ["br-ex", "ext0"]
     assert {packet.split()[3] for packet in packets} == {"02:00:00:00:03:02,", "ff:ff:ff:ff:ff:ff,"}, packets
     assert not any("vlan" in packet for packet in packets)
