@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Start a sandbox of a document with the programs of any OVN release."""
+"""Start a sandbox for a document, with the programs of any OVN release."""
 
 from __future__ import annotations
 

@@ -76,7 +76,7 @@ OWNER_SPEC: dict[str, Any] = {
     "exact": {"type": "bool", "default": False},
     "managed_elsewhere": {"type": "list", "elements": "str"},
 }
-# For modules that can run a sandbox, or of one in a file.
+# For modules that can run a sandbox: of the site, or of a network in a file.
 SANDBOX_SPEC: dict[str, Any] = {
     "src": {"type": "path"},
     "document": {"type": "dict"},

@@ -110,7 +110,7 @@ def read_northbound(
 ) -> Optional[str]:
     """Write the Northbound of the backup or document that an option has or names to a file in an empty directory.
 
-    Return the name of a network definition.
+    Return the network's name if the document is a network definition.
 
     :param southbound: the schema file of the Southbound. That of the Northbound is in the same directory.
     """
