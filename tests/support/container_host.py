@@ -9,11 +9,11 @@ import os
 import sys
 from pathlib import Path
 
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import Daemon
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 FILES = ROOT / "roles/ovn_controller/files"
@@ -30,7 +30,7 @@ def mac_of(number: int) -> str:
     return f"02:00:00:00:01:{number:02d}"
 
 
-class DriverHost(Sandbox):
+class DriverHost(IsolatedChassis):
     """A hypervisor on which the drivers can run."""
 
     def __init__(self, directory: Path, sb: Ovsdb, name: str) -> None:

@@ -14,12 +14,12 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.database_host import cluster
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import late_chassis, northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 from ansible_collections.northbound.ovn.tests.support.traffic.barrier import wait_for_flows
@@ -100,7 +100,7 @@ def test_central_host(directory: Path, nb: Ovsdb, sb: Ovsdb, ca: CertificateAuth
 
 @pytest.mark.slow
 def test_chassis(directory: Path, sb: Ovsdb) -> None:
-    host = Sandbox(directory, sb, "h1")
+    host = IsolatedChassis(directory, sb, "h1")
     (host.directory / "ovsdb-server.ctl").symlink_to(host.ovs.control)
     (host.directory / "db.sock").symlink_to(host.ovs.socket)
     wait_for(
@@ -164,7 +164,7 @@ def test_chassis(directory: Path, sb: Ovsdb) -> None:
 def test_addresses(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
     """Packets to a floating IP, to an address of SNAT and to a load balancer are counted, and no others."""
     daemon = northd(directory, nb, sb)
-    host = Sandbox(directory, sb, "h1")
+    host = IsolatedChassis(directory, sb, "h1")
     (host.directory / "db.sock").symlink_to(host.ovs.socket)
     workloads = {
         "web": ("02:00:00:00:00:11", "10.1.0.11/24", "10.1.0.1"),

@@ -8,17 +8,17 @@ from __future__ import annotations
 from contextlib import ExitStack
 from pathlib import Path
 
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.traffic.barrier import wait_for_flows
 
 
 def test_used_and_unused_acl(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
     with ExitStack() as stack:
         stack.callback(northd(directory, nb, sb).stop)
-        host = Sandbox(directory, sb, "h1")
+        host = IsolatedChassis(directory, sb, "h1")
         stack.callback(host.stop)
         nb.ctl(
             "ls-add",

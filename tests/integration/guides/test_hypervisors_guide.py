@@ -16,11 +16,11 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
@@ -35,7 +35,7 @@ XENSTORE = {"xenstore-read": 'cat "$XENSTORE$1"', "xenstore-write": 'printf %s "
 BACKEND = "/local/domain/0/backend/vif/3/0"
 
 
-class Hypervisor(Sandbox):
+class Hypervisor(IsolatedChassis):
     """A chassis that runs the scripts of the guide."""
 
     def __init__(self, directory: Path, sb: Ovsdb) -> None:

@@ -10,11 +10,11 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, schemas
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 
@@ -39,7 +39,7 @@ def test_commands(directory: Path, ca: CertificateAuthority) -> None:
         running.callback(nb.stop)
         running.callback(sb.stop)
         running.callback(northd(directory, nb, sb).stop)
-        running.callback(Sandbox(directory, sb, "hv1").stop)
+        running.callback(IsolatedChassis(directory, sb, "hv1").stop)
         for port, server in ((6641, nb), (16642, sb)):
             places |= {f"ssl:10.0.0.{number}:{port}": server.remotes[0] for number in (1, 2, 3)}
         for place, own in places.items():

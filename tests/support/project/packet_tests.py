@@ -24,7 +24,7 @@ _SENDERS = (
     r'"internal_packet_test"|probe=\w|HopQuery\(',
 )
 _SENDS = re.compile("|".join(_SENDERS))
-_STARTS_A_SWITCH = re.compile(r"^def vswitchd\(|^class Sandbox\b")
+_STARTS_A_SWITCH = re.compile(r"^def vswitchd\(|^class IsolatedChassis\b")
 
 
 def sends_packets(item: pytest.Function) -> bool:

@@ -12,11 +12,11 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.traffic.barrier import wait_for_flows
 from ansible_collections.northbound.ovn.tests.support.traffic.guests import Guest, System, build_musl_lookup
 
@@ -39,7 +39,7 @@ class Lab:
         self._stack = stack
         self.site = Site(directory, release)
         stack.callback(self.site.stop)
-        self.host = Sandbox(directory, self.site.sb, "h1", suites()[release])
+        self.host = IsolatedChassis(directory, self.site.sb, "h1", suites()[release])
         stack.callback(self.host.stop)
         self.musl_lookup = build_musl_lookup(directory)
         self.host.ovs.ctl("add-br", "br-ex", "--", "set", "Bridge", "br-ex", "datapath_type=netdev")

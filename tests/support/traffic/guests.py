@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Ordinary guests: the DHCP clients and resolvers of Debian's packages, each in namespaces of its own on a sandbox."""
+"""Ordinary guests: the DHCP clients and resolvers of Debian's packages, each in namespaces of its own on a chassis."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.traffic.barrier import attempt, drain
 
 PACKAGES = CACHE / "guests"
@@ -94,7 +94,7 @@ class Agent:
 class Guest:
     """A running guest, whose interface eth0 is connected to a bridge of its host by the interface `name`."""
 
-    def __init__(self, host: Sandbox, name: str, system: System) -> None:
+    def __init__(self, host: IsolatedChassis, name: str, system: System) -> None:
         self.host, self.name = host, name
         self.root = host.directory / name
         self.root.mkdir()

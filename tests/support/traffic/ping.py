@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 
-def ping(host: Sandbox, namespace: str, address: str, count: int = 1, size: int = 56) -> None:
+def ping(host: IsolatedChassis, namespace: str, address: str, count: int = 1, size: int = 56) -> None:
     """Ping an address from a network namespace of a host, and fail unless each request gets its reply.
 
     Each request has its own process: after the first reply, ping ignores -W and waits only for two round trips.

@@ -11,12 +11,12 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.fakes.cutting_proxy import Relay
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import Chassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 
@@ -336,7 +336,7 @@ def test_dpdk_devices(chassis: Chassis) -> None:
 @pytest.mark.slow
 def test_interfaces_of_a_bridge(directory: Path, sb: Ovsdb) -> None:
     """The module sets interfaces up, and fails with the reason if Open vSwitch cannot use one."""
-    host = Sandbox(directory, sb, "h1")
+    host = IsolatedChassis(directory, sb, "h1")
     try:
         host.run("ip", "link", "add", "eth2", "type", "veth", "peer", "name", "wire2")
         args = {"bridges": [{"name": "br-ex", "interfaces": ["eth2"], "datapath_type": "netdev"}]}
@@ -367,7 +367,7 @@ def test_interfaces_of_a_bridge(directory: Path, sb: Ovsdb) -> None:
 
 def test_renamed_interface(directory: Path, sb: Ovsdb) -> None:
     """The module fails for the old name, and the bridge works again with the new one."""
-    host = Sandbox(directory, sb, "h1")
+    host = IsolatedChassis(directory, sb, "h1")
     try:
         host.run("ip", "link", "add", "eth2", "type", "veth", "peer", "name", "wire2")
         bridge = {"name": "br-ex", "interfaces": ["eth2"], "datapath_type": "netdev", "prune": True}

@@ -12,14 +12,14 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.programs import program
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
 
-def _verify(host: Sandbox, sb: Ovsdb) -> str:
+def _verify(host: IsolatedChassis, sb: Ovsdb) -> str:
     """Run the last step of the role, with which a host of the group ovn_central corrects the Southbound."""
     play: dict[str, Any] = {
         "hosts": "h1",
@@ -58,7 +58,7 @@ def _verify(host: Sandbox, sb: Ovsdb) -> str:
 
 @pytest.mark.slow
 def test_no_chassis_takes_the_hostname_of_another_one(directory: Path, sb: Ovsdb) -> None:
-    host = Sandbox(directory, sb, "h1")
+    host = IsolatedChassis(directory, sb, "h1")
 
     def hostname() -> str:
         return next(str(row["hostname"]) for row in sb.rows("Chassis") if row["name"] == "h1")

@@ -10,15 +10,15 @@ from typing import Any
 
 import pytest
 import yaml
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.playbooks import ansible
 from ansible_collections.northbound.ovn.tests.support.programs import program
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 
 
 @pytest.mark.slow
 def test_plan_of_other_tunnels(directory: Path, sb: Ovsdb) -> None:
-    host = Sandbox(directory, sb, "h1")
+    host = IsolatedChassis(directory, sb, "h1")
     role = {"name": "northbound.ovn.ovn_controller", "tasks_from": "encap"}
     play: dict[str, Any] = {
         "hosts": "h1",

@@ -7,17 +7,17 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.pauses import without_pauses
 from ansible_collections.northbound.ovn.tests.support.programs import program
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
 
 def test_ping(directory: Path, nb: Ovsdb, sb: Ovsdb) -> None:
     daemon = northd(directory, nb, sb)
-    host = Sandbox(directory, sb, "h1")
+    host = IsolatedChassis(directory, sb, "h1")
     nb.ctl("ls-add", "web", "--", "acl-add", "web", "from-lport", "1", "ip", "allow-related")
     for number in (1, 2):
         name, mac, address = f"web-{number}", f"02:00:00:00:01:1{number}", f"10.1.0.1{number}"

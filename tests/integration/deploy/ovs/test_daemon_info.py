@@ -11,24 +11,24 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import Daemon, run, wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import program
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 
 SILENT = {"running": False, "release": None, "replaced": False, "status": None}
 
 
 @pytest.fixture(name="host")
-def _host(directory: Path, sb: Ovsdb) -> Iterator[Sandbox]:
-    host = Sandbox(directory, sb, "h1")
+def _host(directory: Path, sb: Ovsdb) -> Iterator[IsolatedChassis]:
+    host = IsolatedChassis(directory, sb, "h1")
     yield host
     host.stop()
 
 
 @pytest.mark.slow
-def test_chassis(host: Sandbox, sb: Ovsdb) -> None:
+def test_chassis(host: IsolatedChassis, sb: Ovsdb) -> None:
     ahead = datetime.datetime.now(datetime.timezone.utc) - datetime.timedelta(hours=1)
 
     def info() -> Result:

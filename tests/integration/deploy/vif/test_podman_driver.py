@@ -11,15 +11,15 @@ import subprocess
 from pathlib import Path
 
 from ansible_collections.northbound.ovn.tests.support.container_host import chassis_program
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 from ovn_chassis.drivers.attachments import device_of
 
 
 def test_renamed_container(directory: Path, sb: Ovsdb) -> None:
     """Its interface has the name of the port with which it started. Interfaces that the driver did not create stay."""
-    host = Sandbox(directory, sb, "h1")
+    host = IsolatedChassis(directory, sb, "h1")
     (host.directory / "db.sock").symlink_to(host.ovs.unix.removeprefix("unix:"))  # where programs search it
     try:
         for device, container in ((device_of("web-1"), "c1"), (device_of("web-2"), "c2"), ("other", "c1")):

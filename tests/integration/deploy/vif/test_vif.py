@@ -12,11 +12,11 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn import marks as _marks
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.runner import Result
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
 
@@ -33,7 +33,7 @@ ONE = {
 
 
 @pytest.fixture(name="host")
-def _host(directory: Path, nb: Ovsdb, sb: Ovsdb) -> Iterator[Sandbox]:
+def _host(directory: Path, nb: Ovsdb, sb: Ovsdb) -> Iterator[IsolatedChassis]:
     daemon = northd(directory, nb, sb)
     nb.ctl(
         "ls-add",
@@ -44,13 +44,13 @@ def _host(directory: Path, nb: Ovsdb, sb: Ovsdb) -> Iterator[Sandbox]:
             for word in ("--", "lsp-add", "web", f"web-{n}", "--", "lsp-set-addresses", f"web-{n}", "unknown")
         ),
     )
-    host = Sandbox(directory, sb, "h1")
+    host = IsolatedChassis(directory, sb, "h1")
     yield host
     host.stop()
     daemon.stop()
 
 
-def interfaces(host: Sandbox) -> dict[str, Any]:
+def interfaces(host: IsolatedChassis) -> dict[str, Any]:
     """Return what the module can write to Open vSwitch. ovn-controller writes other keys and rows at any time."""
     return {
         row["name"]: (
@@ -64,7 +64,7 @@ def interfaces(host: Sandbox) -> dict[str, Any]:
     }
 
 
-def step(host: Sandbox, args: dict[str, Any], changed: bool = True) -> Result:
+def step(host: IsolatedChassis, args: dict[str, Any], changed: bool = True) -> Result:
     """Run the module in check mode and for real, and then both again."""
     before = interfaces(host)
     predicted = host.module("vif", args, check=True)
@@ -80,7 +80,7 @@ def step(host: Sandbox, args: dict[str, Any], changed: bool = True) -> Result:
     return done
 
 
-def link(host: Sandbox, netns: str, name: str) -> dict[str, Any]:
+def link(host: IsolatedChassis, netns: str, name: str) -> dict[str, Any]:
     (shown,) = (
         entry for entry in json.loads(host.run("ip", "-netns", netns, "-json", "address", "show", "dev", name)) if entry
     )
@@ -88,7 +88,7 @@ def link(host: Sandbox, netns: str, name: str) -> dict[str, Any]:
 
 
 @pytest.mark.slow
-def test_lifecycle(host: Sandbox) -> None:
+def test_lifecycle(host: IsolatedChassis) -> None:
     """Connect a workload, change all its options, and disconnect it."""
     done = step(host, ONE)
     assert done["row"]["external_ids"]["ovn-installed"] == "true"
@@ -140,7 +140,7 @@ def test_lifecycle(host: Sandbox) -> None:
 
 
 @pytest.mark.slow
-def test_two_workloads_reach_each_other(host: Sandbox) -> None:
+def test_two_workloads_reach_each_other(host: IsolatedChassis) -> None:
     """The flows of the port are installed when the task ends: the first packet passes."""
     step(host, ONE)
     step(
@@ -158,7 +158,7 @@ def test_two_workloads_reach_each_other(host: Sandbox) -> None:
 
 
 @pytest.mark.slow
-def test_reconnected_after_a_restart(host: Sandbox) -> None:
+def test_reconnected_after_a_restart(host: IsolatedChassis) -> None:
     """After a restart, the userspace datapath recreates all devices without configuration, and leaves the old ones
     behind.
     """
@@ -173,7 +173,7 @@ def test_reconnected_after_a_restart(host: Sandbox) -> None:
 
 
 @pytest.mark.slow
-def test_lost_namespace(host: Sandbox) -> None:
+def test_lost_namespace(host: IsolatedChassis) -> None:
     """A device ends with its network namespace, for instance when its container restarts.
 
     The task creates it again, and keeps the keys of the interface.
@@ -185,7 +185,7 @@ def test_lost_namespace(host: Sandbox) -> None:
 
 
 @pytest.mark.slow
-def test_existing_device(host: Sandbox) -> None:
+def test_existing_device(host: IsolatedChassis) -> None:
     """One end of a veth pair is connected unchanged, and remains when it is disconnected."""
     host.run("ip", "link", "add", "veth1", "type", "veth", "peer", "name", "eth1")
     args = {"name": "veth1", "type": "system", "iface_id": "web-1"}
@@ -200,7 +200,7 @@ def test_existing_device(host: Sandbox) -> None:
 
 
 @pytest.mark.slow
-def test_recreated_device(host: Sandbox) -> None:
+def test_recreated_device(host: IsolatedChassis) -> None:
     """The userspace datapath continues to read a deleted device.
 
     The task connects the new one of the same name, and keeps the keys of the interface.
@@ -221,7 +221,7 @@ def test_recreated_device(host: Sandbox) -> None:
 
 
 @pytest.mark.slow
-def test_settings_of_a_port(host: Sandbox, nb: Ovsdb) -> None:
+def test_settings_of_a_port(host: IsolatedChassis, nb: Ovsdb) -> None:
     """They follow from the router of its switch, or from the keys that the module network writes.
 
     Options take precedence.
@@ -332,7 +332,7 @@ REFUSED: list[tuple[dict[str, Any], str, tuple[str, ...]]] = [
 ]
 
 
-def test_refused(host: Sandbox) -> None:
+def test_refused(host: IsolatedChassis) -> None:
     """Wrong input is refused before anything is written."""
     host.ovs.ctl(
         "add-port", "br-int", "taken", "--", "set", "interface", "taken", "type=internal", "external_ids:iface-id=web-1"
@@ -350,7 +350,7 @@ def test_refused(host: Sandbox) -> None:
 
 
 @pytest.mark.slow
-def test_missing_port(host: Sandbox) -> None:
+def test_missing_port(host: IsolatedChassis) -> None:
     """If the flows are never installed, the task ends with an error."""
     result = host.module("vif", {**ONE, "iface_id": "missing-port", "timeout": 6}, fails="timeout")
     assert result["failure"]["code"] == "timeout"

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery, HopReply
+from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.sandbox import Sandbox
 from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
 
 MAC = "02:00:00:00:00:fe"
@@ -32,25 +32,25 @@ BRIDGES = """
 
 
 @pytest.fixture(name="host")
-def _host(directory: Path, sb: Ovsdb) -> Iterator[Sandbox]:
-    host = Sandbox(directory, sb, "h1")
+def _host(directory: Path, sb: Ovsdb) -> Iterator[IsolatedChassis]:
+    host = IsolatedChassis(directory, sb, "h1")
     host.run("sh", "-ec", LINKS)
     yield host
     host.stop()
 
 
-def configure(host: Sandbox, command: str) -> None:
+def configure(host: IsolatedChassis, command: str) -> None:
     host.run("ovs-vsctl", f"--db={host.ovs.unix}", f"--timeout={EVENT_TIMEOUT}", *command.split())
 
 
-def ask(host: Sandbox, *queries: HopQuery) -> list[HopReply]:
+def ask(host: IsolatedChassis, *queries: HopQuery) -> list[HopReply]:
     observation = {"name": "uplinks", "arguments": {"queries": [query._asdict() for query in queries]}}
     result = host.module("internal_host_info", {"observe": [observation]})["observed"]["uplinks"]
     return [HopReply(**result["replies"][query.key]) for query in queries]
 
 
 @pytest.mark.nightly
-def test_vlans(host: Sandbox) -> None:
+def test_vlans(host: IsolatedChassis) -> None:
     configure(host, BRIDGES)
     ipv4, ipv6 = HopQuery("public", 7, "192.0.2.254"), HopQuery("public", 7, "2001:db8::254")
     # The controller takes this chassis for the active gateway, but the Southbound no longer does.

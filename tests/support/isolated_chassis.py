@@ -23,7 +23,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import Result
 _HOLD = "mount -t tmpfs tmpfs /run && mkdir /run/netns && ip link set lo up && echo ready && exec sleep infinity"
 
 
-class Sandbox:
+class IsolatedChassis:
     """An isolated hypervisor, whose ovn-controller uses a Southbound of the test.
 
     Its daemons are the installed ones, or those of a Debian suite.
