@@ -118,7 +118,9 @@ class ActionModule(ActionBase):
     def _use_site(self, options: Mapping[str, Any], acceptance: Acceptance) -> Result:
         content = options["content"]
         given = options["given"]
-        site = DocumentSite(self, content["run"], content["documents"], options["defaults"])
+        of_all_calls = {**options["defaults"]["topology"], "accepted": acceptance.to_option()}
+        defaults = {**options["defaults"], "topology": of_all_calls}
+        site = DocumentSite(self, content["run"], content["documents"], defaults)
         check = bool(self._task.check_mode)
         probed = options["probed"] or {}
         if not probed:  # otherwise, the first call has shown them

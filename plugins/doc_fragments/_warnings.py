@@ -13,7 +13,7 @@ class ModuleDocFragment:
 options:
   accept_warnings:
     description:
-      - Warnings that you have read and accept. They shrink to one line that counts them.
+      - Warnings that you have read and accept. They shrink to one line that counts them, and do not stop the task.
       - Each entry is the code at the end of a warning, or a dictionary with C(code) and C(object) for one object.
       - See C(docs/reference/warnings.md) for the codes. Errors and interruptions cannot be accepted.
     type: list

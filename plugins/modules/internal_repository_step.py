@@ -53,6 +53,11 @@ options:
     type: list
     elements: str
     default: []
+  accepted:
+    description: The entries of C(ovn_accept_warnings). They decide what stops a change, but hide no warning.
+    type: list
+    elements: raw
+    default: []
   digests:
     description: For O(step=write), the planned digest of each entry of O(owners).
     type: list
@@ -159,6 +164,7 @@ def main() -> None:
             "documents": {"type": "dict", "default": {}},
             "undo": {"type": "bool", "default": False},
             "directories": NAMES,
+            "accepted": {**NAMES, "elements": "raw"},
             "digests": NAMES,
             "test": {"type": "dict"},
             "ports": NAMES,

@@ -1,18 +1,22 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The warnings that a user accepts with the `accept_warnings` option or the `ovn_accept_warnings` variable. Pure."""
+"""The warnings that a user accepts, and the decision whether the others stop a task. Pure."""
 
 from __future__ import annotations
 
 import difflib
+import json
+import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from .acceptable_codes import ACCEPTABLE_CODES
-from .diagnostic import Diagnostic
-from .errors import InvalidValue
+from .codes import ERROR, INFORM, STOP
+from .diagnostic import SHOWN, Diagnostic, condensed
+from .errors import InvalidValue, Stopped
 
+_ACCEPTABLE = (*INFORM, *STOP)
+_TEMPLATE = re.compile(r"\{[{%#]")  # Ansible would evaluate such an object in a task
 _FORMS = "write CODE or {code: CODE, object: OBJECT}"
 
 
@@ -44,12 +48,58 @@ class Acceptance:
         if not isinstance(entries or [], Sequence):
             raise InvalidValue(f"{entries!r:.80} is not a list", option=option, remedy=f"for each entry, {_FORMS}")
         listed = [_read_entry(entry, option) for entry in entries or []]
-        self._entries = [entry for entry in listed if entry.code in ACCEPTABLE_CODES]
-        self.warnings = [_unknown_code(entry.code, option) for entry in listed if entry.code not in ACCEPTABLE_CODES]
+        self._option = option
+        self._entries = [entry for entry in listed if entry.code in _ACCEPTABLE]
+        self.warnings = [_unknown_code(entry.code, option) for entry in listed if entry.code not in _ACCEPTABLE]
 
     def covers(self, warning: Diagnostic) -> bool:
         """Whether the user has accepted a warning."""
         return any(entry.covers(warning) for entry in self._entries)
+
+    def to_option(self) -> list[Any]:
+        """Return the valid entries, as a module's option takes them."""
+        return [entry._asdict() if entry.object else entry.code for entry in self._entries]
+
+    def gate(self, warnings: Sequence[Diagnostic]) -> None:
+        """Decide whether a change with these warnings may be written.
+
+        :raises Stopped: the change causes an error, or a warning that stops it and is not accepted.
+        """
+        caused = [warning for warning in dict.fromkeys(warnings) if not warning.existing]
+        errors = [warning for warning in caused if warning.code in ERROR]
+        if errors:
+            raise _stopped(errors, "Nothing was written.")
+        stops = [warning for warning in caused if warning.code in STOP and not self.covers(warning)]
+        if stops:
+            raise _stopped(stops, f"Nothing was written. To write it anyway, add to {self._option}: {_entries(stops)}")
+
+
+def _stopped(warnings: list[Diagnostic], last_line: str) -> Stopped:
+    lines = [warning.line for warning in condensed(warnings)]
+    error = Stopped("\n".join([*lines, last_line]), object=warnings[0].object)
+    error.warnings = warnings
+    return error
+
+
+def _entries(warnings: list[Diagnostic]) -> str:
+    """Return a list in YAML that accepts the warnings. It names their objects, unless there are many."""
+    objects: dict[str, set[str]] = {}
+    for warning in warnings:
+        objects.setdefault(warning.code, set()).add(warning.object)
+    entries = []
+    for code, names in objects.items():
+        if len(names) > SHOWN or "" in names or any(map(_TEMPLATE.search, names)):
+            entries.append(code)
+        else:
+            entries += [f"{{code: {code}, object: {_quoted(name)}}}" for name in sorted(names)]
+    return f"[{', '.join(entries)}]"
+
+
+def _quoted(text: str) -> str:
+    """Return a string in YAML. Single quotes need no backslashes, which Ansible's output would double."""
+    if text.isprintable():
+        return "'" + text.replace("'", "''") + "'"
+    return json.dumps(text)
 
 
 def _read_entry(entry: Any, option: str) -> Accepted:
@@ -69,7 +119,7 @@ def _read_entry(entry: Any, option: str) -> Accepted:
 
 def _unknown_code(code: str, option: str) -> Diagnostic:
     remedy = "remove it; errors, problems and interruptions cannot be accepted"
-    if similar := difflib.get_close_matches(code.lower(), ACCEPTABLE_CODES, 1, 0.8):
+    if similar := difflib.get_close_matches(code.lower(), _ACCEPTABLE, 1, 0.8):
         remedy = f"did you mean {similar[0]}?"
     message = f"{code!r:.80} is not the code of a warning that you can accept"
     return Diagnostic("accepted_code_unknown", option, message, remedy)

@@ -14,18 +14,20 @@ SHOWN = 10  # the most lines for one code
 
 
 class Diagnostic(NamedTuple):
-    """Something that the user should know, although the task continues. Programs read its code, never its message.
+    """Something that the user should know. Programs read its code, never its message.
 
-    :param code: never changes. docs/reference/warnings.yml declares the codes.
+    :param code: docs/reference/warnings.yml declares the codes, and which of them stop a task.
     :param object: the row, option or host that it concerns, from the outside in and separated by ": ". It is empty
         for the whole task or site.
     :param remedy: what the user can do; empty if there is nothing to add.
+    :param existing: the database had this problem before the task, so it does not stop the task.
     """
 
     code: str
     object: str
     message: str
     remedy: str = ""
+    existing: bool = False
 
     @property
     def text(self) -> str:
@@ -43,16 +45,25 @@ class Diagnostic(NamedTuple):
         """Return the same diagnostic for a part of a larger object, which only the caller knows."""
         return self._replace(object=": ".join(filter(None, [outer, self.object])))
 
+    def of_owner(self, owner: str) -> Diagnostic:
+        """Start the object with its owner, which a network then need not repeat."""
+        if self.object == f"network {owner}":
+            return self._replace(object=owner)
+        return self.within(owner)
+
     def to_result(self) -> dict[str, str]:
         """Return an element of the `diagnostics` result."""
-        return {field: printable(value) for field, value in zip(self._fields, self)}
+        return {field: printable(getattr(self, field)) for field in ("code", "object", "message", "remedy")}
+
+
+Gate = Callable[[Sequence[Diagnostic]], None]  # takes the warnings about a change, and fails if one of them stops it
 
 
 def condensed(diagnostics: Iterable[Diagnostic]) -> list[Diagnostic]:
     """Join the diagnostics that differ only in their object, and count those beyond the limit for their code."""
     objects: dict[Diagnostic, dict[str, None]] = {}
     for diagnostic in diagnostics:
-        objects.setdefault(diagnostic._replace(object=""), {})[diagnostic.object] = None
+        objects.setdefault(diagnostic._replace(object="", existing=False), {})[diagnostic.object] = None
 
     by_code: dict[str, list[Diagnostic]] = {}
     for diagnostic, names in objects.items():

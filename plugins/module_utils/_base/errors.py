@@ -153,6 +153,12 @@ class Conflict(TaskError):
     code = "conflict"
 
 
+class Stopped(TaskError):
+    """A change has a warning whose level is `error`, or `stop` without being accepted; nothing was written."""
+
+    code = "stopped"
+
+
 class GuardFailed(TaskError):
     """The condition of a `wait` was not met: rows have changed since they were read."""
 

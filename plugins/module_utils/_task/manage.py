@@ -16,7 +16,6 @@ from ansible.module_utils.basic import AnsibleModule
 
 from .._base.errors import InvalidValue
 from .._base.ovsdb.client import Client
-from .._manage.rows.advice import advice_for, spaces
 from .._manage.rows.apply import apply
 from .._manage.rows.desired import Desired, ListAction, desired
 from .._manage.rows.expected import ExpectedRows
@@ -158,15 +157,11 @@ def manage(
             southbound=lambda: southbound(params),
             comment=f"ansible {module._name}: {wanted}",
             refuse=params.get("refuse", ()),
+            gate=module.gate,
         )
-        warnings = list(outcome.warnings)
-        if outcome.row:
-            warnings += advice_for(str(wanted), wanted, client.schema, outcome.row)
-            if not outcome.before:
-                warnings += spaces(wanted)
     if expected:
         warn(module, expected.warnings)
-    warn(module, warnings)
+    warn(module, outcome.warnings)
     result = {"changed": outcome.changed, "row": outcome.row or {}, "uuid": outcome.uuid}
     if module._diff:
         result["diff"] = {

@@ -64,6 +64,7 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         backups=_backups(module, owner) if owner else None,
         requires_backup=bool(params["backup"]) and not params.get("undo"),
         repository=params["repository"],
+        gate=module.gate,
         summarize=summarize_network if module.check_mode or module._diff else None,  # it reads the whole network twice
         find_interruptions=partial(interruptions_of_network, params),
         may_interrupt=allowed_interruptions(params),

@@ -10,12 +10,13 @@ from __future__ import annotations
 
 import importlib.util
 import os
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule, env_fallback, missing_required_lib
 
+from .._base.diagnostic import Diagnostic
 from .._base.errors import InvalidValue
 from .._base.ovsdb.client import Client
 from .._base.ovsdb.connection import Tls
@@ -207,6 +208,13 @@ class _Module(WarningModule, KeyPathModule):
             self.fail_json(msg=e.message, failure=e.failure())
         self.is_accepted = acceptance.covers
         self.diagnostics += acceptance.warnings
+
+    def gate(self, warnings: Sequence[Diagnostic]) -> None:
+        """Fail if a warning about a planned change stops the task."""
+        if warnings:
+            from .._base.acceptance import Acceptance
+
+            Acceptance(self.params.get("accept_warnings"), "accept_warnings").gate(warnings)
 
 
 def start(

@@ -12,9 +12,10 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 
 DECLARATION = ROOT / "docs/reference/warnings.yml"
 PAGE = ROOT / "docs/reference/warnings.md"
-SOURCE = ROOT / "plugins/module_utils/_base/acceptable_codes.py"
+SOURCE = ROOT / "plugins/module_utils/_base/codes.py"
 SECTIONS = yaml.safe_load(DECLARATION.read_text())
 DECLARED = [code for section in SECTIONS for code in section["codes"]]
+LEVELS = {code: entry["level"] for section in SECTIONS for code, entry in section["codes"].items()}
 _MARK = "<!-- tools/warning-codes generates the rest of this page. -->\n"
 
 
@@ -24,29 +25,31 @@ def reference_page() -> str:
         lines += [f"## {section['title']}", ""]
         if "note" in section:
             lines += [section["note"], ""]
-        lines += ["| code | meaning |", "| --- | --- |"]
-        lines += [f"| `{code}` | {meaning} |" for code, meaning in section["codes"].items()]
+        lines += ["| code | level | meaning |", "| --- | --- | --- |"]
+        lines += [f"| `{code}` | {entry['level']} | {entry['meaning']} |" for code, entry in section["codes"].items()]
         lines.append("")
     return "\n".join(lines)
 
 
 def source() -> str:
-    """Return the codes that users can accept. The others would only enlarge each module."""
-    acceptable = []
+    """Return the lists of codes that modules and actions need. Health problems would only enlarge each module."""
+    lists: dict[str, list[str]] = {"INFORM": [], "STOP": [], "ERROR": [], "REPEAT": []}
     for section in SECTIONS:
-        if section.get("acceptable", True):
-            acceptable += section["codes"]
+        if not section.get("acceptable", True):
+            continue
+        for code, entry in section["codes"].items():
+            lists[entry["level"].upper()].append(code)
+            if entry.get("repeat"):
+                lists["REPEAT"].append(code)
     license_lines = Path(__file__).read_text().splitlines()[:3]
     lines = [
         *license_lines,
-        '"""The codes that users can accept. tools/warning-codes generates this file."""',
+        '"""The codes of warnings, by their entries in warnings.yml. tools/warning-codes generates this file."""',
         "",
         "from __future__ import annotations",
-        "",
-        "ACCEPTABLE_CODES = (",
-        *(f'    "{code}",' for code in sorted(acceptable)),
-        ")",
     ]
+    for name, codes in lists.items():
+        lines += ["", f"{name} = [", *(f'    "{code}",' for code in sorted(codes)), "]"]
     return "\n".join(lines) + "\n"
 
 

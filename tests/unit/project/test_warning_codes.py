@@ -49,9 +49,11 @@ def test_generated_files_are_current() -> None:
 def test_each_code_is_declared_once_and_explained() -> None:
     assert len(DECLARED) == len(set(DECLARED))
     for section in SECTIONS:
-        for code, meaning in section["codes"].items():
+        for code, entry in section["codes"].items():
             assert re.fullmatch("[a-z]+(_[a-z]+)*", code)
-            assert meaning.endswith("."), code
+            assert entry["meaning"].endswith("."), code
+            assert entry["level"] in ("inform", "stop", "error"), code
+            assert entry.keys() <= {"level", "meaning", "repeat"}, code
 
 
 def test_used_and_declared_codes_are_the_same() -> None:

@@ -23,7 +23,7 @@ from ..._ovn.network.stored import StoredNetwork
 from ..._ovn.routes import RouterRows
 from ..._ovn.tables.releases import parse_version, release
 from ..topology.apply import DocumentSource, TopologyOutcome, apply_source
-from ..topology.checks.ignored_values import document_advice, match_warnings
+from ..topology.checks.ignored_values import match_warnings
 from ..topology.document.nodes import Node, Problems, nodes
 from ..topology.history.record import Record
 from ..topology.ownership.journal import Journal
@@ -116,7 +116,7 @@ def apply_network(
         raise
     expected = options.get("expected")
     warnings = list(expected.warnings) if expected else []
-    warnings += [*attempt.warnings, *outcome.warnings, *document_advice(attempt.nodes, client.schema)]
+    warnings += [*attempt.warnings, *outcome.warnings]
     if outcome.changes:
         warnings += attempt.warnings_about_changes({change.entity.table for change in outcome.changes})
     losses = attempt.losses() if outcome.changes else []

@@ -13,7 +13,7 @@ from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client
 from ..._ovn.match.task import Matches
 from ..topology.apply import DocumentSource, TopologyOutcome, apply_source
-from ..topology.checks.ignored_values import document_advice, match_warnings
+from ..topology.checks.ignored_values import match_warnings
 from ..topology.document.nodes import Problems, nodes
 from ..topology.ownership.options import ownership_of
 
@@ -45,7 +45,6 @@ class ParsedDocument:
         """Apply the document, with the options of `apply_source`."""
         outcome = apply_source(client, partial(self._current_source, client), **options)
         rows = self._source.nodes
-        outcome.warnings += document_advice(rows, client.schema)
         if any(row.kind.entity.table == "Logical_Router" for row in rows):
             from ..topology.checks.spoofing import spoofing_warnings  # other documents need not compile it
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import product
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, SchemaMismatch, TaskError
+from ..._base.errors import Ambiguous, Conflict, InvalidValue, NotFound, SchemaMismatch, Stopped, TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.staged import RowsByTable, StagedClient
 from ..._base.text import few
@@ -21,7 +21,7 @@ from ..topology.history.record import Record
 from ..topology.ownership.journal import Journal
 from .documents import OwnerChange, OwnerDocument
 
-DOCUMENT_ERRORS = (InvalidValue, Conflict, NotFound, Ambiguous, SchemaMismatch)
+DOCUMENT_ERRORS = (InvalidValue, Conflict, NotFound, Ambiguous, SchemaMismatch, Stopped)
 
 _EXCHANGED = (PORTS, "NAT", "Load_Balancer")  # the rows that hold global names and public addresses
 _REUSED = ("Port_Group",)  # some releases of ovn-northd lose a group that one transaction deletes and inserts

@@ -8,6 +8,7 @@ from __future__ import annotations
 import difflib
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from typing import Any, Optional
 
 from ..._base.diagnostic import Diagnostic
@@ -17,6 +18,7 @@ from ..._ovn.tables.declare import Column, Entity
 from ..._ovn.tables.keys import Addition, Key
 from ..._ovn.tables.needs import NEEDS
 from ..._ovn.tables.releases import lacks, release
+from .current import StoredRow
 from .desired import Desired
 
 
@@ -41,14 +43,24 @@ def advice(desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]] = 
         yield from NEEDS[entity.table]({**desired.columns, **desired.children} if row is None else row)
     for option, children in desired.children.items():
         for child in children:
-            yield from advice_for(option, child, schema, None)
+            yield from advice_for(option, child, schema, None, None)
 
 
-def advice_for(name: str, desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]]) -> list[Diagnostic]:
-    """Return the `advice` with a row's name as its object. Equal warnings for many rows can then share a line."""
+def advice_for(
+    name: str, desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]], stored: Optional[StoredRow]
+) -> list[Diagnostic]:
+    """Return the `advice` with a row's name as its object. Equal warnings for many rows can then share a line.
+
+    :param stored: the row before the task, if it exists.
+    """
+    warnings = list(advice(desired, schema, row))
+    existing = set()
+    if warnings and stored:
+        as_stored = replace(desired, columns=stored.values, children={})
+        existing = set(advice(as_stored, schema, {**stored.values, **stored.children}))
     return [
-        warning._replace(object=name, message=f"{warning.object}: {warning.message}")
-        for warning in advice(desired, schema, row)
+        warning._replace(object=name, message=f"{warning.object}: {warning.message}", existing=warning in existing)
+        for warning in warnings
     ]
 
 

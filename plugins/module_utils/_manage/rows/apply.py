@@ -9,13 +9,14 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import Any, Callable, Optional
 
-from ..._base.diagnostic import Diagnostic
+from ..._base.diagnostic import Diagnostic, Gate
 from ..._base.errors import TaskError
 from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import commit
 from ..._ovn.match.acl_terms import NO_DEFAULT, STOPS
 from ..._ovn.tables.declare import Entity
+from .advice import advice_for, spaces
 from .current import Current
 from .desired import Desired, ListAction, without_removed_entries
 from .expected import ExpectedRows
@@ -59,6 +60,7 @@ def apply(
     southbound: Optional[Callable[[], Client]] = None,
     comment: str = "",
     refuse: Collection[str] = (),
+    gate: Optional[Gate] = None,
 ) -> RowResult:
     """Apply the desired row to the database, in one guarded transaction.
 
@@ -70,10 +72,17 @@ def apply(
     :param southbound: creates a client of the Southbound, to find late chassis.
     :param comment: comment of the transaction in the database log.
     :param refuse: problems that the ACLs of the row's switch or port group must not have afterwards.
+    :param gate: gets the warnings about a change before it is written.
     """
 
     def attempt() -> _Attempt:
         current, step = _plan_or_keep(client, desired, present, expected)
+        if step.row:
+            current.warnings += advice_for(str(desired), desired, client.schema, step.row, current.row)
+        if step.row and not current.row:
+            current.warnings += spaces(desired)
+        if step.changed and gate:
+            gate(current.warnings)
         acl_guards = _check_acls(client, step, current, present, refuse)
         operations = [*step.guards, *step.operations, *acl_guards, logged(comment)]
         if step.changed and diff:

@@ -19,6 +19,7 @@ from ..._base.ovsdb.commit import Done, commit
 from ..rows.expected import ExpectedRows
 from ..rows.operations import Operation
 from .checks.addresses import address_warnings
+from .checks.ignored_values import document_advice
 from .document.diff import RowChange, Tree, diff
 from .document.nodes import Node
 from .history.record import Record
@@ -163,6 +164,7 @@ class _Writer:
         if plan.changes or self.record.checks_unchanged:
             warnings, plan.current.reported_next_hops = address_warnings(self.client, plan.document, plan.operations)
             plan.current.warnings += warnings
+        plan.current.warnings += document_advice(plan.document, self.client.schema)
         if self.refuse:
             from ..._ovn.match.acl_safety import check_acls
 

@@ -20,6 +20,8 @@ from typing import Any, Optional
 from ansible.module_utils.basic import AnsibleModule
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
+from ..._base.acceptance import Acceptance
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import InvalidValue, TaskError
 from ..._base.ovsdb.client import Client
 from ..._base.time_limit import limit_work
@@ -141,8 +143,13 @@ class RepositoryTask:
             repository=None if document.undone else self.repository,
             source=None if document.undone else Source.parse(self.params["sources"].get(document.owner, {})),
             undone=document.undone,
+            gate=None if self.params["step"] == "compare" else partial(self._gate, document.owner),
             find_interruptions=partial(interruptions_of_network, self.params),
         )
+
+    def _gate(self, owner: str, warnings: Sequence[Diagnostic]) -> None:
+        acceptance = Acceptance(self.params["accepted"], "ovn_accept_warnings")
+        acceptance.gate([warning.of_owner(owner) for warning in warnings])
 
     def test(self, plan: Optional[RepositoryPlan] = None) -> dict[str, Any]:
         """Test the expectations on the site, or in a sandbox that has the planned changes.

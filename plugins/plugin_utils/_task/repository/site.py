@@ -9,20 +9,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, NamedTuple, Protocol
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.codes import REPEAT
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import failure_lines
 
 Result = dict[str, Any]
-# The answer repeats the warnings about harm that the lines of the change do not show: to other teams, or by a chassis.
-_REPEATED = (
-    "address_of_other_owner",
-    "changes_other_owner",
-    "mtu_lowered",
-    "peer_group_missing",
-    "prune_breaks_reference",
-    "removed_row_in_use",
-    "tunnel_mtu_too_small",
-)
 
 
 class CentralHost(Protocol):
@@ -103,9 +94,7 @@ class DocumentSite:
             if diff and plan["changed"]:
                 self.host.show(plan["diff"])
             for record in plan["advice"]:
-                self.host.add_warning(
-                    _of_owner(Diagnostic(**record), plan["owner"]), in_answer=record["code"] in _REPEATED
-                )
+                self.host.add_warning(Diagnostic(**record).of_owner(plan["owner"]), in_answer=record["code"] in REPEAT)
         for record in planned.get("side_effects", ()):
             self.host.add_warning(Diagnostic(**record), in_answer=True)
         return planned
@@ -126,10 +115,3 @@ class DocumentSite:
             "user": self.run["user"],
         }
         return self.host.call({**self.defaults["topology"], **of_run, **given}, diff)
-
-
-def _of_owner(warning: Diagnostic, owner: str) -> Diagnostic:
-    """Start the object with its owner, which a network then need not repeat."""
-    if warning.object == f"network {owner}":
-        return warning._replace(object=owner)
-    return warning.within(owner)

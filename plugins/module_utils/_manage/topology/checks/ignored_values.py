@@ -29,14 +29,14 @@ _STRING = re.compile('"[^"]*"')
 
 
 def document_advice(roots: Iterable[Node], schema: Schema) -> list[Diagnostic]:
-    """Return the warnings for all rows of a document that has been applied."""
+    """Return the warnings for all rows of a document that has been planned."""
     unsettled = [node for node in walk(roots) if not node.settled and node.child is None]
     new = [node for node in unsettled if node.row is None]
     warnings = list(_names_read_as_numbers(new))
     for node in new:
         warnings += spaces(node.desired, f"{node.path}.name")
     for node in unsettled:
-        warnings += advice_for(node.path, node.desired, schema, _afterwards(node))
+        warnings += advice_for(node.path, node.desired, schema, _afterwards(node), node.row)
     return warnings
 
 

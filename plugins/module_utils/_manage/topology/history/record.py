@@ -15,7 +15,7 @@ from datetime import datetime, timezone
 from pathlib import Path
 from typing import Callable, Optional
 
-from ...._base.diagnostic import Diagnostic
+from ...._base.diagnostic import Diagnostic, Gate
 from ...._base.errors import Conflict, InvalidValue, NotFound, TaskError
 from ...._base.ovsdb.client import Client, invoking_user
 from ...._base.ovsdb.schema import check_text
@@ -49,6 +49,7 @@ class Record:
     :param source: the commit of that document.
     :param undone: the id of the change that this one rolls back. It must still be the owner's last one.
     :param run: identifies the changes of several owners that are written together.
+    :param gate: gets the warnings about the change before it is written. Nothing stops the restore of a backup.
     :param summarize: returns the lines that tell a plan in the user's words.
     :param find_interruptions: returns the running workloads that a plan interrupts.
     :param may_interrupt: the only workloads that the change may interrupt; `None` for no limit.
@@ -69,6 +70,7 @@ class Record:
     source: Optional[Source] = None
     undone: Optional[str] = None
     run: Optional[str] = None
+    gate: Optional[Gate] = None
     summarize: Optional[Callable[[Client, TreePlan], list[str]]] = None
     find_interruptions: Optional[Callable[[Client, TreePlan], list[Interruption]]] = None
     may_interrupt: Optional[Collection[str]] = None
@@ -120,6 +122,8 @@ class Record:
             )
             raise Conflict(problem, option="digest", remedy="review the change again with --check --diff")
         self.warnings = [*self._rollback_warnings(plan), *self._check_repository(plan)]
+        if self.gate and plan.changes and not plan.ownership.restored:
+            self.gate([*plan.effects, *plan.current.warnings, *self.warnings])
         self.summary = self.summarize(client, plan) if self.summarize and plan.changes else []
         self._check_interruptions(client, plan)
         self._discard_backup()  # of an earlier attempt

@@ -1,11 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The codes that users can accept. tools/warning-codes generates this file."""
+"""The codes of warnings, by their entries in warnings.yml. tools/warning-codes generates this file."""
 
 from __future__ import annotations
 
-ACCEPTABLE_CODES = (
+INFORM = [
     "accepted_code_unknown",
     "acl_drops_nothing",
     "address_means_subnet",
@@ -100,7 +100,6 @@ ACCEPTABLE_CODES = (
     "manual_edit_undone",
     "match_address_set_type",
     "match_contradiction",
-    "match_crashes_ovn",
     "match_field_ignored",
     "match_not_checked",
     "match_outport_unknown",
@@ -117,7 +116,6 @@ ACCEPTABLE_CODES = (
     "name_not_canonical",
     "name_or_vip_taken",
     "named_row_missing",
-    "nat_translates_all_ports",
     "network_function_ignored",
     "network_loss",
     "next_hop_down",
@@ -220,4 +218,22 @@ ACCEPTABLE_CODES = (
     "vlan_used_by_host",
     "workload_mtu_too_large",
     "wrong_vlan",
-)
+]
+
+STOP = [
+    "nat_translates_all_ports",
+]
+
+ERROR = [
+    "match_crashes_ovn",
+]
+
+REPEAT = [
+    "address_of_other_owner",
+    "changes_other_owner",
+    "mtu_lowered",
+    "peer_group_missing",
+    "prune_breaks_reference",
+    "removed_row_in_use",
+    "tunnel_mtu_too_small",
+]
