@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 import socket
+from contextlib import suppress
 from typing import Any, NamedTuple, Optional
 
 ID, NUMBER, STRING, SET, GROUP, END, WRONG, TEMPLATE = "name", "number", "string", "$", "@", "end", "wrong", "^"
@@ -94,6 +95,20 @@ def tokens(text: str) -> list[Token]:
             if group == 8:
                 break
     return found
+
+
+def strings_in(text: str) -> list[str]:
+    """Return the unescaped strings in a match or in actions, without those in comments. Invalid tokens are skipped."""
+    if '"' not in text:
+        return []
+    if "\\" not in text and "//" not in text and "/*" not in text:  # each quote delimits a string
+        return text.split('"')[1:-1:2]
+    strings = []
+    for match in _TOKEN.finditer(text):
+        if _KINDS[match.lastindex or 0] == STRING:
+            with suppress(Malformed):
+                strings.append(_unescaped(match[4]))
+    return strings
 
 
 def _number(text: str) -> NumberToken:

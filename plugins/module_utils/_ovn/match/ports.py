@@ -5,15 +5,14 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable
 
 from ..._base.diagnostic import SHOWN, Diagnostic
 from ..._base.ovsdb.client import MANY, Client, Select
 from ..tables.nearest import suggestion
+from .lexer import strings_in
 from .parser import excerpt
 
-_PORT = re.compile(r'"([^"\\]+)"')  # in matches, only ports are strings
 _GATEWAY = "cr-"  # the prefix of the name that the gateway of a router port has
 _TABLES = ("Logical_Router_Port", "Logical_Switch_Port")  # the smaller one first
 
@@ -26,11 +25,10 @@ class NamedPorts:
 
     def add(self, text: str, where: str) -> None:
         """Add the ports of a match."""
-        if "/*" in text or "//" in text:  # a comment can contain quotes
-            return
         place = where, text
-        for name in _PORT.findall(text):
-            self._matches.setdefault(name, place)
+        for name in strings_in(text):  # in matches, only ports are strings
+            if name:
+                self._matches.setdefault(name, place)
 
     def warnings(self, client: Client, own: Collection[tuple[str, str]]) -> list[Diagnostic]:
         """Return a warning for each port that neither the database nor the task contains."""

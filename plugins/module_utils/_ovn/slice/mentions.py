@@ -12,6 +12,7 @@ from typing import Any
 
 from ..._base.addresses import macs_of
 from ..._base.ovsdb.excerpt import VersionedRow
+from ..match.lexer import strings_in
 from ..network.rule_marks import marked_rule
 from ..network.rule_records import EndKind
 from .island import numbers_of
@@ -21,7 +22,6 @@ _WITH_COLONS = re.compile(r"(?<![\w:])[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:]*(?:
 _SET = re.compile(r"\$([\w.]+)")
 _GROUP = re.compile(r"@([\w.]+)")
 _OF_GROUP = re.compile(r"_ip[46]$")
-_QUOTED = re.compile(r'"((?:[^"\\]|\\.)*)"')
 _PORT_COLUMNS = ("parent_name", "logical_port", "sink")
 
 
@@ -52,8 +52,9 @@ class Mentions:
 
     def ports(self) -> set[str]:
         """Return the ports in matches, and the parents, sinks and backends that can be in another switch."""
-        names = quoted_names(self._matches)
+        names: set[str] = set()
         for row in self._rows:
+            names.update(strings_in(row.wire.get("match", "")))
             names.update(row[column] for column in _PORT_COLUMNS if row[column])
             for mapping in (row["ip_port_mappings"] or {}).values():
                 names.add(mapping.partition(":")[0])
@@ -74,8 +75,3 @@ def _as_written(row: VersionedRow) -> dict[str, Any]:
 def address_words(text: str) -> set[str]:
     """Return all that looks like an IP or MAC address, with its prefix length or mask."""
     return {*_IPV4.findall(text), *_WITH_COLONS.findall(text)}
-
-
-def quoted_names(text: str) -> set[str]:
-    """Return the names of ports in matches or actions."""
-    return set(_QUOTED.findall(text))

@@ -8,9 +8,10 @@ from __future__ import annotations
 from ..._base.addresses import number_of
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.excerpt import NONE, Excerpt, VersionedRow, Where, each_equal, each_uuid, read_versioned
+from ..match.lexer import strings_in
 from ..southbound.ports import DATAPATHS, datapath_of
 from ..southbound.read import native_rows
-from .mentions import Mentions, quoted_names
+from .mentions import Mentions
 from .northbound import NorthboundSlice
 from .outline import NoSlice
 
@@ -128,4 +129,5 @@ class SouthboundSlice:
         """Return whether a flow of a border names the port of a router that is left out, or its group."""
         if not self._omitted_groups.isdisjoint(Mentions([flow]).groups()):
             return True
-        return not self._omitted_ports.isdisjoint(quoted_names(f"{flow.wire['match']} {flow.wire['actions']}"))
+        names = strings_in(flow.wire["match"]) + strings_in(flow.wire["actions"])
+        return not self._omitted_ports.isdisjoint(names)

@@ -10,11 +10,11 @@ which a flow can come.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from typing import Any
 
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn.match.lexer import strings_in
 from ..._ovn.network.titles import RowTitles
 from ..._ovn.southbound.read import native_rows, of_uuid
 from ..._ovn.tables.named import label_of
@@ -126,8 +126,9 @@ def _tables_of(stage: str) -> tuple[str, ...]:
 
 def _ports_of(step: Step) -> set[str]:
     """Return the names of the ports that a step mentions."""
-    text = " ".join([step.match, *step.actions])
-    names = {name.replace('\\"', '"') for name in re.findall(r'"((?:[^"\\]|\\.)*)"', text)}
+    names: set[str] = set()
+    for text in (step.match, *step.actions):
+        names.update(strings_in(text))
     return names | {name for name in (step.inport, step.outport) if name}
 
 

@@ -105,7 +105,8 @@ def unknown_services(settings: Settings) -> Row:
 
 def closed_uplink(uplink: GatewayPort, settings: Settings) -> Row:
     """Return the ACL that keeps hosts outside from pods and cluster IPs, which the router would let them reach."""
-    match = f'outport == "{uplink.peer}" && ip4.dst == {{{settings.pods}, {settings.services}}}'
+    peer = json.dumps(uplink.peer, ensure_ascii=False)
+    match = f"outport == {peer} && ip4.dst == {{{settings.pods}, {settings.services}}}"
     return _acl("to-lport", 0, match, "drop", CLOSED_UPLINK)
 
 

@@ -282,6 +282,15 @@ def test_rules_that_only_work_within_one_chassis(bench: Bench) -> None:
     assert "acls[1]" in warning
 
 
+def test_port_names_with_escapes(bench: Bench) -> None:
+    ports = [{"name": name} for name in ("CORP\\anna", 'a"b', "http://web", "größe")]
+    bench.module("topology", {"document": {"logical_switches": [{"name": "web", "ports": ports}]}})
+    match = r'inport == {"CORP\\anna", "a\"b", "http://web", "gr\u00f6\u00dfe"} /* "nothing" */'
+    assert "warnings" not in bench.module("acl", {**ACL, "match": match}, warnings=True)
+    (warning,) = _warnings(bench, "acl", {**ACL, "priority": 7, "match": r'inport == "CORP\\bert" // "nothing"'})
+    assert r'there is no port "CORP\bert"' in warning
+
+
 def test_port_that_does_not_exist(bench: Bench) -> None:
     bench.both("lsp-add web server-1", "lrp-add edge edge-web 02:00:00:00:00:01 10.1.0.1/24")
     (warning,) = _warnings(bench, "acl", {**ACL, "match": 'inport == "sever-1"'})

@@ -8,9 +8,13 @@ from __future__ import annotations
 import re
 from typing import NamedTuple, Optional
 
+from ...._ovn.match.lexer import strings_in
+
 _PORT_FIELD = {"from-lport": "inport", "to-lport": "outport"}
 # OVN does not mix && and || without parentheses, so nothing after this beginning widens the match.
-_BEGINNING = re.compile(r'\s*(?P<field>inport|outport)\s*==\s*(?:@(?P<group>[\w.]+)|"(?P<port>[^"\\]*)")\s*(?:&&|$)')
+_BEGINNING = re.compile(
+    r'\s*(?P<field>inport|outport)\s*==\s*(?:@(?P<group>[\w.]+)|(?P<port>"(?:[^"\\]|\\.)*"))\s*(?:&&|$)'
+)
 
 
 class AclScope(NamedTuple):
@@ -25,7 +29,10 @@ def scope_of(direction: str, match: str) -> Optional[AclScope]:
     beginning = _BEGINNING.match(match)
     if beginning is None or beginning["field"] != _PORT_FIELD.get(direction):
         return None
-    return AclScope(beginning["port"], beginning["group"])
+    if beginning["group"]:
+        return AclScope(None, beginning["group"])
+    names = strings_in(beginning["port"])
+    return AclScope(names[0], None) if names else None
 
 
 def is_guard_of_an_uplink(match: str) -> bool:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -13,12 +14,13 @@ from typing import Any
 from ...._base.address_ranges import EVERYTHING, AddressRanges
 from ...._base.addresses import version_of_text
 from ...._base.diagnostic import Diagnostic
+from ...._ovn.match.lexer import strings_in
 from ...._ovn.routes import RouterRows, Row, behind, gateway_ports, routes_of
 from ..document.nodes import Node, walk
 
 _SOURCES = re.compile(r"\bip([46])\.src\s*==\s*(\{[^}]*\}|[^\s&|)]+)")
 _NEGATED = re.compile(r"\bip([46])\.src\s*!=")
-_OUTPORT = re.compile(r'\boutport\s*==\s*"[^"]*"')
+_OUTPORT = re.compile(r'\boutport\s*==\s*"(?:[^"\\]|\\.)*"')
 
 
 def spoofing_warnings(roots: Iterable[Node]) -> Iterator[Diagnostic]:
@@ -82,7 +84,7 @@ def _dropped_sources(port: str, policies: list[Row], address_sets: Mapping[str, 
     sources: list[str] = []
     for policy in policies:
         match = str(policy.get("match", ""))
-        if policy.get("action") == "drop" and f'"{port}"' in _OUTPORT.sub("", match):
+        if policy.get("action") == "drop" and port in strings_in(_OUTPORT.sub("", match)):
             sources += _sources(match, address_sets)
             sources += [EVERYTHING[int(version)].text for version in _NEGATED.findall(match)]
     return AddressRanges.of_texts(sources)
@@ -93,7 +95,7 @@ def _missing_policies(port: str, inside: list[str], trusted: AddressRanges, drop
     for version in (4, 6):
         cidrs = sorted(cidr for cidr in inside if version_of_text(cidr) == version)
         if (AddressRanges.of_texts(cidrs) & trusted) - dropped:
-            yield f'inport == "{port}" && ip{version}.src == {{{", ".join(cidrs)}}}'
+            yield f"inport == {json.dumps(port, ensure_ascii=False)} && ip{version}.src == {{{', '.join(cidrs)}}}"
 
 
 def _sources(match: str, address_sets: Mapping[str, Any]) -> Iterator[str]:
