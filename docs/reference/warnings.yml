@@ -12,7 +12,7 @@
 - title: Rows and documents
   codes:
     acl_drops_nothing:
-      level: inform
+      level: stop
       meaning: An ACL matches only packets that OVN always allows.
     backends_offline:
       level: inform
@@ -140,6 +140,12 @@
       meaning: A virtual address does not fit the load balancer's `template` option.
 - title: Match expressions
   codes:
+    contradicting_rules:
+      level: stop
+      meaning: An ACL drops packets that an ACL of the same priority allows, so OVN applies either one.
+    drop_rule_skipped:
+      level: stop
+      meaning: OVN would skip a rule that drops or rejects, for example because its address set is missing or is being removed.
     match_address_set_type:
       level: inform
       meaning: An address set has another type of addresses than the match needs.
@@ -150,8 +156,8 @@
       level: error
       meaning: The match can crash a daemon.
     match_field_ignored:
-      level: inform
-      meaning: OVN does not compare a field.
+      level: stop
+      meaning: OVN does not compare a field, so the rule applies to more packets.
     match_not_checked:
       level: inform
       meaning: The match has template variables, so it was not checked.

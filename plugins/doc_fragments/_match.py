@@ -16,8 +16,8 @@ options:
       - Whether to check match expressions before anything is written. OVN stores any string, and C(ovn-controller)
         skips a rule whose match it cannot parse.
       - If OVN cannot parse a match, the task fails and the message shows the position of the mistake.
-      - If OVN can parse a match, but the match is probably wrong, the task warns. Examples are terms that contradict
-        each other, C(outport) in a C(from-lport) rule, and address sets or port groups that do not exist.
+      - If OVN would skip a valid match, the task warns, or fails if the rule drops or rejects. Examples are terms that
+        contradict each other, C(outport) in a C(from-lport) rule, and address sets or port groups that do not exist.
       - Expressions with template variables are not checked, because the variables' values differ between chassis.
       - With V(false), the module accepts any string. Use this, for example, to match on a field that was added in a
         newer OVN release.
@@ -30,7 +30,8 @@ options:
   refuse:
     description:
       - Unsafe combinations of ACLs to reject. If the task finds one, it fails before writing anything and lists the
-        ACLs. The check also runs in check mode. By default, combinations are not checked.
+        ACLs. The check also runs in check mode. By default, a task only fails if one of its new or changed ACLs shares
+        a priority and some packets with another ACL, and only one of them drops or rejects.
       - The check covers the final state of every switch and port group whose ACLs the task changes. OVN evaluates a
         switch's ACLs together with the ACLs of every port group with ports on that switch, so the check includes all of
         them, even ACLs from other tasks and programs.

@@ -65,7 +65,7 @@ class Bench:
         assert words or code, "name the expected failure"
         stamp = self.db.stamp()
         for mode in (True, False) if check else (False,):
-            result = self.module(name, args, check=mode, fails=None, warnings=mode)
+            result = self.module(name, args, check=mode, fails=None, warnings=mode or code == "stopped")
             assert self.db.stamp() == stamp, f"{name} failed, but changed the database"
             if mode and "an earlier task creates it" in str(result.get("warnings")):
                 continue

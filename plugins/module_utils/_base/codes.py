@@ -7,7 +7,6 @@ from __future__ import annotations
 
 INFORM = [
     "accepted_code_unknown",
-    "acl_drops_nothing",
     "address_means_subnet",
     "address_not_in_port_security",
     "address_of_other_owner",
@@ -100,7 +99,6 @@ INFORM = [
     "manual_edit_undone",
     "match_address_set_type",
     "match_contradiction",
-    "match_field_ignored",
     "match_not_checked",
     "match_outport_unknown",
     "match_packet_mark",
@@ -221,6 +219,10 @@ INFORM = [
 ]
 
 STOP = [
+    "acl_drops_nothing",
+    "contradicting_rules",
+    "drop_rule_skipped",
+    "match_field_ignored",
     "nat_translates_all_ports",
 ]
 

@@ -158,6 +158,7 @@ def manage(
             comment=f"ansible {module._name}: {wanted}",
             refuse=params.get("refuse", ()),
             gate=module.gate,
+            checks_matches=params.get("check_match", True),
         )
     if expected:
         warn(module, expected.warnings)

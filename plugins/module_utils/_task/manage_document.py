@@ -195,6 +195,7 @@ def apply_options(module: AnsibleModule, record: Record) -> dict[str, Any]:
         "southbound": lambda: southbound(params),
         "record": record,
         "refuse": params["refuse"],
+        "checks_matches": params.get("check_match", True),
     }
 
 

@@ -29,10 +29,11 @@ def advice(desired: Desired, schema: Schema, row: Optional[Mapping[str, Any]] = 
     """
     entity = desired.entity
     yield from _ignored_values(desired, schema)
-    if entity.table == "ACL" and desired.columns.get("action") in STOPS:
+    values = {**(row or {}), **desired.columns}
+    if entity.table == "ACL" and values.get("action") in STOPS:
         from ..._ovn.match.warnings import only_exempt
 
-        if only_exempt(desired.columns.get("match") or ""):
+        if only_exempt(values.get("match") or ""):
             yield Diagnostic(
                 "acl_drops_nothing",
                 "match",

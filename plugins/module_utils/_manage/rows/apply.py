@@ -61,6 +61,7 @@ def apply(
     comment: str = "",
     refuse: Collection[str] = (),
     gate: Optional[Gate] = None,
+    checks_matches: bool = True,
 ) -> RowResult:
     """Apply the desired row to the database, in one guarded transaction.
 
@@ -73,6 +74,7 @@ def apply(
     :param comment: comment of the transaction in the database log.
     :param refuse: problems that the ACLs of the row's switch or port group must not have afterwards.
     :param gate: gets the warnings about a change before it is written.
+    :param checks_matches: the `check_match` option.
     """
 
     def attempt() -> _Attempt:
@@ -81,9 +83,12 @@ def apply(
             current.warnings += advice_for(str(desired), desired, client.schema, step.row, current.row)
         if step.row and not current.row:
             current.warnings += spaces(desired)
-        if step.changed and gate:
-            gate(current.warnings)
         acl_guards = _check_acls(client, step, current, present, refuse)
+        if step.changed and gate:
+            from .harmful_rules import harmful_rules
+
+            current.warnings += harmful_rules(client, step.operations, checks_matches, expected)
+            gate(current.warnings)
         operations = [*step.guards, *step.operations, *acl_guards, logged(comment)]
         if step.changed and diff:
             from .collateral import collateral

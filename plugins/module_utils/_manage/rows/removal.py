@@ -16,6 +16,7 @@ from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
+from ..._ovn.match.acl_terms import MATCH_TABLES
 from ..._ovn.match.task import sets_in
 from ..._ovn.tables.declare import Ref
 from ..._ovn.tables.releases import older
@@ -23,15 +24,6 @@ from ..._ovn.tables.text_references import TEXT_REFERENCES, TextReference
 from .current import Current
 from .desired import Desired
 from .names import WireRow, names_of, of_uuid
-
-# The columns with match expressions, which can contain the names of address sets and port groups.
-_MATCHES = (
-    ("ACL", "match"),
-    ("QoS", "match"),
-    ("Logical_Router_Policy", "match"),
-    ("NAT", "match"),
-    ("Mirror_Rule", "match"),
-)
 
 
 class Removed(NamedTuple):
@@ -138,13 +130,13 @@ def _skipped_rules(client: Client, removed: Mapping[str, Removed]) -> Iterator[D
     sets = {(row.table, row.name) for row in removed.values() if row.table in ("Address_Set", "Port_Group")}
     if not sets:
         return
-    columns = [(table, column) for table, column in _MATCHES if client.schema.has(table, column)]
-    results = client.select(*(Select(table, (), ("_uuid", column)) for table, column in columns))
+    tables = [table for table in MATCH_TABLES if client.schema.has(table, "match")]
+    results = client.select(*(Select(table, (), ("_uuid", "match")) for table in tables))
     users: dict[tuple[str, str], list[str]] = {}
-    for (table, column), wires in zip(columns, results):
+    for table, wires in zip(tables, results):
         for wire in _remaining(wires, removed):
-            for used_set in sets.intersection(sets_in(str(wire[column]))):
-                users.setdefault(used_set, []).append(f"{table} {wire[column]!r}")
+            for used_set in sets.intersection(sets_in(wire["match"])):
+                users.setdefault(used_set, []).append(f"{table} {wire['match']!r}")
     for (kind, name), matches in users.items():
         yield Diagnostic(
             "removed_row_in_use",

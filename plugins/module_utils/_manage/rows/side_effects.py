@@ -16,11 +16,11 @@ from ..._base.ovsdb.changes import Changes
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.query import all_rows, having, including
 from ..._base.ovsdb.view import Row, View
-from ..._base.text import few
 from ..._ovn.relations import ADDRESS_COLUMNS, BALANCER_COLUMNS, GATEWAY_COLUMNS, address_entries, load_balancers_of
 from ..._ovn.southbound.equal_routes import is_within
 from ..._ovn.tables.known_bugs import STATEFUL_ACL_STOPS_EVPN
 from ..._ovn.tables.releases import needs, northd_version, older, parse_version
+from .group_placement import rules_without_ports
 
 SWITCH = "Logical_Switch"
 PORT = "Logical_Switch_Port"
@@ -34,7 +34,7 @@ _Finding = TypeVar("_Finding", bound="str | tuple[str, str]")
 def side_effects(client: Client, changes: Changes) -> list[Diagnostic]:
     """Return the warnings about what changes cause."""
     return [
-        *_rules_without_ports(client, changes),
+        *rules_without_ports(client, changes),
         *_hosts_with_several_sources(client, changes),
         *_floating_ips_of_routers(client, changes),
         *_unsupported_balancers(client, changes),
@@ -49,85 +49,6 @@ def caused(find: Callable[[View], set[_Finding]], view: View) -> list[_Finding]:
     if not findings:
         return []
     return sorted(findings - find(view.before()))
-
-
-# -- port groups -------------------------------------------------------------------------
-
-_CHOICE = re.compile(r"\|\||!|\{[^}]*@")  # with one of these, packets can match without one of the port groups
-_RULE_COLUMNS = {
-    SWITCH: ("name", "ports", "acls", "qos_rules"),
-    "Port_Group": ("name", "ports", "acls"),
-    "ACL": ("match",),
-    "QoS": ("match",),
-}
-
-
-def _rules_without_ports(client: Client, changes: Changes) -> Iterator[Diagnostic]:
-    """OVN skips a rule in each switch where a port group of its match has no port.
-
-    It does so even if packets can match without the group.
-    """
-    needed_groups = {}  # by match
-    for match in {*changes.assigned("ACL", "match").values(), *changes.assigned("QoS", "match").values()}:
-        names = _needed_groups(match)
-        if names:
-            needed_groups[match] = names
-    if not needed_groups:
-        return
-    from ..._ovn.match.parser import excerpt
-
-    skipping = _skipping_switches(View(client, _RULE_COLUMNS, changes), needed_groups)
-    for (group, match), switches in sorted(skipping.items()):
-        where = few([f'"{switch}"' for switch in sorted(switches)], 1)
-        yield Diagnostic(
-            "port_group_not_in_switch",
-            f"port group {group}",
-            f'has no port in switch {where}, so OVN skips the whole rule "{excerpt(match)}" there',
-            "write a rule for each port group",
-        )
-
-
-def _needed_groups(match: str) -> list[str]:
-    """Return the port groups without whose ports OVN skips a match that packets can fit nevertheless."""
-    if "@" not in match or not _CHOICE.search(match):
-        return []
-    from ..._ovn.match.check import check
-    from ..._ovn.match.warnings import needing_ports
-
-    try:
-        expression = check(match)
-    except ValueError:
-        return []
-    return list(needing_ports(expression)) if expression else []
-
-
-def _skipping_switches(view: View, needed_groups: dict[str, list[str]]) -> dict[tuple[str, str], set[str]]:
-    """Return the names of the switches that skip a rule, by the port group that they lack and the rule's match."""
-    switches, groups, acls, qos_rules = view.search(
-        all_rows(SWITCH),
-        all_rows("Port_Group"),
-        including("ACL", "match", needed_groups),
-        including("QoS", "match", needed_groups),
-    )
-    switch_of_port: dict[str, str] = {}
-    switches_of_rule: dict[str, set[str]] = {}
-    for switch in switches:
-        switch_of_port.update(dict.fromkeys(switch["ports"], switch.name))
-        switches_of_rule.update({uuid: {switch.name} for uuid in switch["acls"] + switch["qos_rules"]})
-    switches_of_group = {}
-    for group in groups:
-        switches_of_group[group.name] = {switch_of_port[port] for port in group["ports"] if port in switch_of_port}
-        switches_of_rule.update(dict.fromkeys(group["acls"], switches_of_group[group.name]))
-
-    skipping: dict[tuple[str, str], set[str]] = {}
-    for rule in acls + qos_rules:
-        for name in needed_groups[rule.match]:
-            if not switches_of_group.get(name):
-                continue  # an empty group has a warning of its own
-            lacking = switches_of_rule.get(rule.uuid, set()) - switches_of_group[name]
-            if lacking:
-                skipping.setdefault((name, rule.match), set()).update(lacking)
-    return skipping
 
 
 # -- EVPN --------------------------------------------------------------------------------

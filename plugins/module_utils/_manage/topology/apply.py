@@ -87,6 +87,7 @@ def apply_source(
     southbound: Optional[Callable[[], Client]] = None,
     record: Optional[Record] = None,
     refuse: Collection[str] = (),
+    checks_matches: bool = True,
 ) -> TopologyOutcome:
     """Apply a document to the database, in one guarded transaction.
 
@@ -98,10 +99,11 @@ def apply_source(
     :param southbound: creates a client of the Southbound, to find late chassis and rows without effect.
     :param record: who makes the change, what it must be, and where its backup goes.
     :param refuse: problems that the ACLs of the document's switches and port groups must not have afterwards.
+    :param checks_matches: the `check_match` option.
     :raises InvalidValue: lists all errors in the document.
     """
     record = record or Record()
-    writer = _Writer(client, source, record, check, expected, wait, refuse)
+    writer = _Writer(client, source, record, check, expected, wait, refuse, checks_matches)
     with record.writing(client):
         transactions = writer.write_in_batches(batch) if batch and not check else [writer.write_whole()]
     newest = _newest_change(transactions)
@@ -135,6 +137,7 @@ class _Writer:
     expected: Optional[ExpectedRows]
     wait: str
     refuse: Collection[str]
+    checks_matches: bool
 
     def write_whole(self, owned: Optional[int] = None) -> Done[TreePlan]:
         """Write the whole document in one transaction.
@@ -169,6 +172,10 @@ class _Writer:
             from ..._ovn.match.acl_safety import check_acls
 
             plan.acl_guards = check_acls(self.client, plan.operations, _acl_holders(plan), self.refuse)
+        if plan.changes and self.record.gate:
+            from ..rows.harmful_rules import harmful_rules
+
+            plan.effects += harmful_rules(self.client, plan.operations, self.checks_matches, self.expected)
         self.record.review(self.client, plan, self.check)
         return plan
 

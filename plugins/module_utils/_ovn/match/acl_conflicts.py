@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Container, Hashable, Iterable, Iterator
+from collections.abc import Collection, Container, Hashable, Iterable, Iterator, Mapping
 from functools import cached_property
 from itertools import chain, combinations
 from typing import Any, Optional
@@ -37,8 +37,7 @@ class AclRule:
         self.action: str = row["action"]
         self.match: str = row["match"]
         self.name: Optional[str] = row["name"]
-        # OVN applies any one of equal rank
-        self.rank = (self.direction, row["options"].get("apply-after-lb") == "true", self.tier, self.priority)
+        self.rank = rank_of(row)
         expression = check(self.match)
         if expression is None:
             raise ValueError(self.match)
@@ -61,6 +60,11 @@ class AclRule:
         return ways(self.expression, self._contents, opposite=True)
 
 
+def rank_of(acl: Mapping[str, Any]) -> tuple[str, bool, int, int]:
+    """Return what orders ACLs. Among those of equal rank, OVN applies any one."""
+    return acl["direction"], acl["options"].get("apply-after-lb") == "true", acl.get("tier", 0), acl["priority"]
+
+
 def contradictions(rules: Iterable[AclRule]) -> Iterator[Pair]:
     """Pairs of rules with equal rank and different effects that can match the same packets.
 
@@ -71,7 +75,7 @@ def contradictions(rules: Iterable[AclRule]) -> Iterator[Pair]:
         ranks.setdefault(rule.rank, {}).setdefault(rule.effect, []).append(rule)
     for effects in ranks.values():
         for rules_of_effect, others in combinations(effects.values(), 2):
-            yield from _meeting(rules_of_effect, others)
+            yield from meeting(rules_of_effect, others)
 
 
 def unprotected(rules: Iterable[AclRule], holders: Container[str]) -> Iterator[AclRule]:
@@ -112,7 +116,7 @@ def _covered(rule: AclRule, stops: Iterable[AclRule]) -> bool:
     return not left
 
 
-def _meeting(rules: list[AclRule], others: list[AclRule]) -> Iterator[Pair]:
+def meeting(rules: list[AclRule], others: list[AclRule]) -> Iterator[Pair]:
     """Pairs of one rule from each list that can match the same packet.
 
     Most rules name a port or an address. An index by the most frequent such field avoids comparing every pair.

@@ -29,10 +29,11 @@ from .tree import Name
 
 SWITCHES = "Logical_Switch"
 GROUPS = "Port_Group"
+ACL_COLUMNS = ("direction", "priority", "match", "tier", "action", "name", "options")
 _COLUMNS = {
     SWITCHES: ("name", "acls", "ports"),
     GROUPS: ("name", "acls", "ports"),
-    "ACL": ("direction", "priority", "match", "tier", "action", "name", "options"),
+    "ACL": ACL_COLUMNS,
     "Logical_Switch_Port": ("name",),
     "Address_Set": ("name", "addresses"),
     "NB_Global": ("options",),
@@ -104,7 +105,7 @@ def _read_acls(view: View, scopes: list[Scope]) -> Acls:
     for holder in _distinct(scopes):
         uuids.update(holder.acls)
     schema = view.schema
-    empty = {name: schema.column("ACL", name).empty for name in _COLUMNS["ACL"] if schema.has("ACL", name)}
+    empty = {name: schema.column("ACL", name).empty for name in ACL_COLUMNS if schema.has("ACL", name)}
     return {uuid: {**empty, **row} for uuid, row in view.values("ACL", uuids).items()}
 
 
@@ -180,20 +181,20 @@ def _problems(
     if not suspects:
         return []
     # Addresses and ports are read only for these scopes: with them, a match can exclude more packets.
-    rules = _rules(suspects, acls, _read_contents(view, groups, suspects, rules))
+    of_suspects = chain.from_iterable(rules[holder.uuid] for holder in _distinct(suspects))
+    rules = _rules(suspects, acls, read_contents(view, groups, of_suspects))
     problems: list[str] = []
     for scope in suspects:
         problems += _unsafe(scope, rules, checked, checks)
     return list(dict.fromkeys(problems))
 
 
-def _read_contents(view: View, groups: dict[str, frozenset[str]], scopes: list[Scope], rules: Rules) -> Contents:
-    """Return the port groups, with the ports and address sets that the matches of some scopes name."""
+def read_contents(view: View, groups: dict[str, frozenset[str]], rules: Iterable[AclRule]) -> Contents:
+    """Return the port groups, with the ports and address sets that some rules name."""
     constants: set[Any] = set()
-    for holder in _distinct(scopes):
-        for rule in rules[holder.uuid]:
-            for comparison in rule.expression.comparisons:
-                constants.update(comparison.constants)
+    for rule in rules:
+        for comparison in rule.expression.comparisons:
+            constants.update(comparison.constants)
     port_names = [constant for constant in constants if isinstance(constant, str)]
     set_names = [constant.name for constant in constants if isinstance(constant, Name) and constant.kind == SET]
     ports, address_sets = view.search(
@@ -232,7 +233,7 @@ def _unsafe(scope: Scope, rules: Rules, checked: Collection[str], checks: Collec
 def _contradicting(rules: list[AclRule], checked: Collection[str], names: dict[str, str]) -> Iterator[str]:
     for pair in contradictions(rules):
         if any(rule.holder in checked for rule in pair):
-            first, second = sorted(f"{_label(rule)} of {names[rule.holder]}" for rule in pair)
+            first, second = sorted(f"{acl_label(rule)} of {names[rule.holder]}" for rule in pair)
             yield (
                 f"{CONTRADICTING}: {first} and {second} have the same priority and can match the same packets; "
                 "OVN then applies either of them. Give them different priorities, "
@@ -243,7 +244,7 @@ def _contradicting(rules: list[AclRule], checked: Collection[str], names: dict[s
 def _without_default(rules: list[AclRule], checked: Collection[str], names: dict[str, str]) -> Iterator[str]:
     allowing: dict[tuple[str, str], list[str]] = {}
     for rule in unprotected(rules, checked):
-        allowing.setdefault((rule.holder, rule.direction), []).append(_label(rule))
+        allowing.setdefault((rule.holder, rule.direction), []).append(acl_label(rule))
     for (holder, _direction), labels in allowing.items():
         yield (
             f"{NO_DEFAULT}: {names[holder]} allows {few(labels, _SHOWN)}, "
@@ -253,6 +254,7 @@ def _without_default(rules: list[AclRule], checked: Collection[str], names: dict
         )
 
 
-def _label(rule: AclRule) -> str:
+def acl_label(rule: AclRule) -> str:
+    """Return an ACL for messages."""
     name = f" ({rule.name})" if rule.name else ""
     return f"{rule.direction} {rule.priority} '{excerpt(rule.match)}' {rule.action}{name}"

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 STOPS = ("drop", "reject")  # the actions that stop a packet
+MATCH_TABLES = ("ACL", "QoS", "Logical_Router_Policy", "NAT", "Mirror_Rule")  # those with the column `match`
 NO_DEFAULT = "no_default_drop"
 CONTRADICTING = "contradicting_rules"
 CHECKS = (NO_DEFAULT, CONTRADICTING)  # the values of the option `refuse`

@@ -16,6 +16,14 @@ from .tree import Expression, Name
 _KINDS = {48: "MAC addresses", 32: "IPv4 addresses", 128: "IPv6 addresses"}  # by the width of a field
 
 
+def needed_kinds(expression: Expression) -> Iterator[tuple[str, str]]:
+    """Return the name of each address set in a match, with the type of addresses that its field needs."""
+    for comparison in expression.comparisons:
+        for constant in comparison.constants:
+            if isinstance(constant, Name) and constant.kind == SET and comparison.field.width in _KINDS:
+                yield constant.name, _KINDS[comparison.field.width]
+
+
 class SetTypes:
     """The types of the addresses that a task's matches need, with the first match for each set and type."""
 
@@ -24,10 +32,8 @@ class SetTypes:
 
     def add(self, expression: Expression, label: str) -> None:
         """Add the address sets of a match."""
-        for comparison in expression.comparisons:
-            for constant in comparison.constants:
-                if isinstance(constant, Name) and constant.kind == SET and comparison.field.width in _KINDS:
-                    self._needed.setdefault(constant.name, {}).setdefault(_KINDS[comparison.field.width], label)
+        for name, wanted in needed_kinds(expression):
+            self._needed.setdefault(name, {}).setdefault(wanted, label)
 
     def warnings(self, client: Client, own: Mapping[str, Sequence[str]]) -> Iterator[Diagnostic]:
         """Return a warning for each address set that does not fit a match.

@@ -30,7 +30,7 @@ _KINDS = {_SETS: "address set", _GROUPS: "port group"}
 _TABLES = {SET: _SETS, GROUP: _GROUPS}
 _OF_ROUTERS = ("Logical_Router_Policy", "NAT")
 _GROUP_SETS = ("_ip4", "_ip6")  # suffixes of the address sets that OVN creates for each port group
-_MONITOR = (_SETS, "svc_monitor_mac")  # ovn-northd creates this set in the Southbound
+MONITOR_SET = "svc_monitor_mac"  # ovn-northd creates this set in the Southbound
 _SINGLY = 16  # up to this number of names, each gets its own select
 _SET_OR_GROUP = re.compile(r"([$@])([A-Za-z_.][A-Za-z_.0-9]*)")
 
@@ -122,7 +122,7 @@ class Matches:
         """
         groups = {}
         for (table, name), where in self._names.items():
-            group = _group_of(name)
+            group = group_of(name)
             if table == _SETS and group:
                 groups[_GROUPS, group] = where
         return {**groups, **self._names}
@@ -161,7 +161,7 @@ class Matches:
         :param port_types: the types of the switch ports that it writes.
         """
         members = members or {}
-        foreign = [name for name in self._names if name != _MONITOR and not _is_among(name, own)]
+        foreign = [name for name in self._names if name != (_SETS, MONITOR_SET) and not _is_among(name, own)]
         existing = _existing(client, foreign)
         messages = list(self._warnings)
 
@@ -227,12 +227,13 @@ def sets_in(text: str) -> Iterator[Name]:
             yield _GROUPS, name
             continue
         yield _SETS, name
-        group = _group_of(name)
+        group = group_of(name)
         if group:
             yield _GROUPS, group
 
 
-def _group_of(name: str) -> Optional[str]:
+def group_of(name: str) -> Optional[str]:
+    """Return the port group for which OVN would create an address set with this name."""
     return name[:-4] if name.endswith(_GROUP_SETS) else None
 
 
@@ -241,7 +242,7 @@ def _is_among(wanted: Name, names: Container[Name]) -> bool:
     if wanted in names:
         return True
     table, name = wanted
-    group = _group_of(name)
+    group = group_of(name)
     return table == _SETS and group is not None and (_GROUPS, group) in names
 
 
@@ -267,7 +268,7 @@ def _existing(client: Client, names: Iterable[Name]) -> set[Name]:
     wanted: dict[str, set[str]] = {_SETS: set(), _GROUPS: set()}
     for table, name in names:
         wanted[table].add(name)
-        group = _group_of(name)
+        group = group_of(name)
         if table == _SETS and group:
             wanted[_GROUPS].add(group)
     selects = [*_by_name(_SETS, wanted[_SETS]), *_by_name(_GROUPS, wanted[_GROUPS])]

@@ -29,12 +29,14 @@ def warnings(expression: Expression, direction: Optional[str] = None, in_router:
     :param direction: `from-lport` or `to-lport`, for an ACL or a QoS rule.
     :param in_router: the match is that of a rule of a router.
     """
-    if never(expression) and not isinstance(expression.tree, Truth):
-        yield Diagnostic("match_contradiction", "", "no packet can match, because its terms contradict each other")
-    has_outport = False
+    yield from unmatched_packets(expression, direction, in_router)
+    yield from harmful_fields(expression)
+
+
+def harmful_fields(expression: Expression) -> Iterator[Diagnostic]:
+    """Return the warnings about comparisons that crash a daemon, or that are true for all packets."""
     for cmp in expression.comparisons:
         name = cmp.field.name
-        has_outport = has_outport or name == "outport"
         if name in _ACTIONS_ONLY:
             yield Diagnostic("match_crashes_ovn", "", f"a match with {name} crashes ovn-controller", "remove it")
         if name in OMITTED:
@@ -51,6 +53,12 @@ def warnings(expression: Expression, direction: Optional[str] = None, in_router:
                 f"{cmp.relation} with an address set crashes OVN's parser if the set contains a network",
                 f"compare {name} with a single address",
             )
+
+
+def unmatched_packets(expression: Expression, direction: Optional[str], in_router: bool) -> Iterator[Diagnostic]:
+    """Return the reasons why a rule misses the packets that it describes. See `warnings` for the parameters."""
+    if never(expression) and not isinstance(expression.tree, Truth):
+        yield Diagnostic("match_contradiction", "", "no packet can match, because its terms contradict each other")
     if in_router:
         for group in _groups(expression):
             yield Diagnostic(
@@ -68,6 +76,7 @@ def warnings(expression: Expression, direction: Optional[str] = None, in_router:
             f"{Dependence.PACKET_MARK.value}, so it is 0 for senders there",
             "compare the addresses and ports of the packets that get the mark instead",
         )
+    has_outport = any(cmp.field.name == "outport" for cmp in expression.comparisons)
     if has_outport and direction == "from-lport":
         yield Diagnostic(
             "match_outport_unknown",

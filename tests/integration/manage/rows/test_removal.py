@@ -113,7 +113,7 @@ def test_disabled_router_with_a_static_mac_binding(bench: Bench) -> None:
 def test_set_in_a_match(bench: Bench, module: str, args: dict[str, Any], match: str) -> None:
     uuid = bench.module(module, args)["uuid"]
     bench.module("logical_switch", {"name": "lan"})
-    rule = {"direction": "to-lport", "priority": 1, "match": match, "action": "drop"}
+    rule = {"direction": "to-lport", "priority": 1, "match": match, "action": "allow"}
     bench.module("acl", {"switch": "lan", **rule})
     (text,) = _texts(bench.module(module, {"uuid": uuid, "name": "renamed"}, warnings=True))
     assert f'"{args["name"]}": is still used by 1 matches' in text

@@ -76,7 +76,7 @@ def test_port_groups_of_other_switches(bench: Bench) -> None:
         "pg-add db db-1",
         "pg-add both web-1 db-1",
     )
-    rule = {"direction": "to-lport", "priority": 7, "action": "drop"}
+    rule = {"direction": "to-lport", "priority": 7, "action": "allow"}
     told = 'port group db: has no port in switch "web", so OVN skips the whole rule'
     for owner in ({"switch": "web"}, {"port_group": "both"}):
         (warning,) = _warnings(bench, "acl", {**owner, **rule, "match": "outport == @both || outport == {@db, @both}"})

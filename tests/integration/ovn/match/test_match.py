@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 BROKEN = "ip4 && tcp.dport == 80"
 WHY = (f'"{BROKEN}": column 8: there is no field tcp.dport; did you mean tcp.dst?',)
 ACL = {"switch": "web", "direction": "to-lport", "priority": 1000, "action": "drop"}
+ALLOW = {**ACL, "action": "allow"}  # its mistakes fail closed, so they only cause warnings
 MODULES: dict[str, tuple[dict[str, Any], str, str]] = {
     "acl": (ACL, "ACL", "7.0.0"),
     "qos": ({"switch": "web", "direction": "to-lport", "priority": 7, "action": {"dscp": 10}}, "QoS", "7.0.0"),
@@ -139,16 +140,12 @@ def _warnings(bench: Bench, module: str, args: dict[str, Any]) -> list[str]:
         ({"match": "ip4.src == $web_ip4"}, "there is no address set web_ip4"),
         ({"match": "outport == @web"}, "there is no port group web"),
         ({"match": "ip4.dst == ^vip"}, "contains template variables"),
-        (
-            {"match": "tcp && ip.dscp == 32"},
-            "OVN does not compare ip.dscp, so the rule applies to packets with any value",
-        ),
         ({"match": "outport == @group || tcp"}, "port group group has no ports; OVN skips the whole rule"),
     ],
 )
 def test_matches_with_warnings(bench: Bench, args: dict[str, str], words: str) -> None:
     bench.module("port_group", {"name": "group"})
-    (warning,) = _warnings(bench, "acl", {**ACL, **args})
+    (warning,) = _warnings(bench, "acl", {**ALLOW, **args})
     assert words in warning
     assert warning.startswith(f'match: "{args["match"]}"')
 
@@ -158,19 +155,19 @@ def test_matches_without_warnings(bench: Bench) -> None:
     bench.module("port_group", {"name": "web"})
     bench.module("address_set", {"name": "admins"})
     bench.run(
-        "acl", [Step({**ACL, "match": "outport == @web && ip4.src == {$admins, $web_ip4} && ip4.dst == $web_ip4"})]
+        "acl", [Step({**ALLOW, "match": "outport == @web && ip4.src == {$admins, $web_ip4} && ip4.dst == $web_ip4"})]
     )
-    bench.run("acl", [Step({**ACL, "match": "0 && outport == @nothing", "check_match": False, "additional": True})])
+    bench.run("acl", [Step({**ALLOW, "match": "0 && outport == @nothing", "check_match": False, "additional": True})])
 
 
 def test_port_groups_without_ports(bench: Bench) -> None:
     """Only the ports of a group after the task count, and only if other packets fit the match, too."""
     bench.both("lsp-add web web-1", "pg-add old web-1", "pg-add new")
     match = "outport == @old || (outport == @new && tcp)"
-    (warning,) = _warnings(bench, "acl", {**ACL, "match": match})
+    (warning,) = _warnings(bench, "acl", {**ALLOW, "match": match})
     assert "port group new has no ports" in warning
     rules = [
-        {"direction": "to-lport", "priority": 1, "action": "drop", "match": text}
+        {"direction": "to-lport", "priority": 1, "action": "allow", "match": text}
         for text in (match, "inport == @new && tcp")
     ]
     cases: list[tuple[dict[str, Any], set[str]]] = [
@@ -186,12 +183,12 @@ def test_port_groups_without_ports(bench: Bench) -> None:
 
 def test_port_group_in_a_router(bench: Bench) -> None:
     bench.both("lsp-add web web-1", "pg-add group web-1")
-    policy = {"router": "edge", "priority": 7, "action": "drop"}
+    policy = {"router": "edge", "priority": 7, "action": "allow"}
     (warning,) = _warnings(bench, "logical_router_policy", {**policy, "match": "inport == @group && tcp"})
     assert "OVN skips the whole rule; compare addresses with $group_ip4 or $group_ip6" in warning
     document = {
         "logical_routers": [
-            {"name": "edge", "policies": [{"priority": 8, "action": "drop", "match": "udp || inport == @group"}]}
+            {"name": "edge", "policies": [{"priority": 8, "action": "allow", "match": "udp || inport == @group"}]}
         ]
     }
     (warning,) = _warnings(bench, "topology", {"document": document})
@@ -211,12 +208,12 @@ def test_port_group_in_a_router(bench: Bench) -> None:
 )
 def test_rules_that_drop_nothing(bench: Bench, match: str, told: bool) -> None:
     bench.both("lsp-add web web-1")
-    assert ["drops nothing" in text for text in _warnings(bench, "acl", {**ACL, "match": match})] == [True] * told
-    assert not _warnings(bench, "acl", {**ACL, "match": match, "priority": 7, "action": "allow"})
+    bench.module("acl", {**ACL, "match": match}, fails="drops nothing" if told else "", warnings=told)
+    assert not _warnings(bench, "acl", {**ALLOW, "match": match, "priority": 7, "additional": True})
 
 
 def test_warnings_of_a_document(bench: Bench) -> None:
-    rule = {"direction": "from-lport", "priority": 1, "action": "drop"}
+    rule = {"direction": "from-lport", "priority": 1, "action": "allow"}
     matches = ["inport == @web && ip4.src == $web_ip4", "inport == @app", "tcp && udp"]
     document = {
         "logical_switches": [{"name": "web", "acls": [{**rule, "match": match} for match in matches]}],
@@ -238,7 +235,7 @@ def test_warnings_of_a_document(bench: Bench) -> None:
 def test_matches_with_the_same_structure(bench: Bench, right: str, doubtful: str) -> None:
     """The module checks only the first of several matches with the same structure."""
     rules = [
-        {"direction": "to-lport", "priority": number, "action": "drop", "match": match}
+        {"direction": "to-lport", "priority": number, "action": "allow", "match": match}
         for number, match in enumerate([right, right + " ", doubtful])
     ]
     found = _warnings(bench, "topology", {"document": {"logical_switches": [{"name": "web", "acls": rules}]}})
@@ -248,10 +245,10 @@ def test_matches_with_the_same_structure(bench: Bench, right: str, doubtful: str
 
 def test_address_set_of_another_type(bench: Bench) -> None:
     bench.module("address_set", {"name": "hosts", "addresses": ["02:00:00:00:00:01"]})
-    (warning,) = _warnings(bench, "acl", {**ACL, "match": "ip4.src == $hosts"})
+    (warning,) = _warnings(bench, "acl", {**ALLOW, "match": "ip4.src == $hosts"})
     assert "hosts contains MAC addresses, but the match needs IPv4 addresses" in warning
     rules = [
-        {"direction": "to-lport", "priority": 1, "match": f"{field}.dst == $new", "action": "drop"}
+        {"direction": "to-lport", "priority": 1, "match": f"{field}.dst == $new", "action": "allow"}
         for field in ("ip4", "ip6")
     ]
     document = {
@@ -264,19 +261,19 @@ def test_address_set_of_another_type(bench: Bench) -> None:
 
 def test_rules_that_only_work_within_one_chassis(bench: Bench) -> None:
     bench.both("lsp-add web vm", "lsp-add web wire", "lsp-set-type wire localnet", "pg-add vms vm", "pg-add wires wire")
-    (warning,) = _warnings(bench, "acl", {**ACL, "match": "inport == {@vms, @wires} && outport == @vms"})
+    (warning,) = _warnings(bench, "acl", {**ALLOW, "match": "inport == {@vms, @wires} && outport == @vms"})
     assert "write (ip4.src == $vms_ip4 || ip6.src == $vms_ip6) instead" in warning
-    (warning,) = _warnings(bench, "acl", {**ACL, "match": "pkt.mark == 7"})
+    (warning,) = _warnings(bench, "acl", {**ALLOW, "match": "pkt.mark == 7"})
     assert "pkt.mark does not reach another chassis" in warning
     for rule in (
         {"match": "inport == @wires"},
         {"match": 'inport == @vms && outport == "wire"'},
         {"match": "inport == @vms && pkt.mark == 7", "direction": "from-lport"},
     ):
-        assert "warnings" not in bench.module("acl", {**ACL, **rule}, warnings=True)
+        assert "warnings" not in bench.module("acl", {**ALLOW, **rule}, warnings=True)
 
-    drop = {"direction": "to-lport", "priority": 1, "action": "drop"}
-    rules = [{**drop, "match": f'inport == @vms && outport == "{port}"'} for port in ("metadata", "db")]
+    rule = {"direction": "to-lport", "priority": 1, "action": "allow"}
+    rules = [{**rule, "match": f'inport == @vms && outport == "{port}"'} for port in ("metadata", "db")]
     switch = {"name": "lab", "ports": [{"name": "metadata", "type": "localport"}, {"name": "db"}], "acls": rules}
     (warning,) = _warnings(bench, "topology", {"document": {"logical_switches": [switch]}})
     assert "acls[1]" in warning
@@ -286,19 +283,19 @@ def test_port_names_with_escapes(bench: Bench) -> None:
     ports = [{"name": name} for name in ("CORP\\anna", 'a"b', "http://web", "größe")]
     bench.module("topology", {"document": {"logical_switches": [{"name": "web", "ports": ports}]}})
     match = r'inport == {"CORP\\anna", "a\"b", "http://web", "gr\u00f6\u00dfe"} /* "nothing" */'
-    assert "warnings" not in bench.module("acl", {**ACL, "match": match}, warnings=True)
-    (warning,) = _warnings(bench, "acl", {**ACL, "priority": 7, "match": r'inport == "CORP\\bert" // "nothing"'})
+    assert "warnings" not in bench.module("acl", {**ALLOW, "match": match}, warnings=True)
+    (warning,) = _warnings(bench, "acl", {**ALLOW, "priority": 7, "match": r'inport == "CORP\\bert" // "nothing"'})
     assert r'there is no port "CORP\bert"' in warning
 
 
 def test_port_that_does_not_exist(bench: Bench) -> None:
     bench.both("lsp-add web server-1", "lrp-add edge edge-web 02:00:00:00:00:01 10.1.0.1/24")
-    (warning,) = _warnings(bench, "acl", {**ACL, "match": 'inport == "sever-1"'})
+    (warning,) = _warnings(bench, "acl", {**ALLOW, "match": 'inport == "sever-1"'})
     assert warning.endswith('there is no port "sever-1", so it cannot match; did you mean "server-1"?')
     for match in ('inport == {"server-1", "edge-web"}', 'is_chassis_resident("cr-edge-web")', 'ip4 /* "nothing" */'):
-        assert "warnings" not in bench.module("acl", {**ACL, "match": match}, warnings=True)
+        assert "warnings" not in bench.module("acl", {**ALLOW, "match": match}, warnings=True)
     rules = [
-        {"direction": "to-lport", "priority": 1, "match": f'outport == "{port}"', "action": "drop"}
+        {"direction": "to-lport", "priority": 1, "match": f'outport == "{port}"', "action": "allow"}
         for port in ("new", "server-1", "nwe")
     ]
     (warning,) = _warnings(
@@ -340,7 +337,7 @@ def test_field_of_another_release(bench: Bench) -> None:
 def test_many_names_are_read_at_once(bench: Bench) -> None:
     bench.module("address_set", {"name": "set0"})
     text = " || ".join(f"ip4.src == $set{number}" for number in range(40))
-    warnings = _warnings(bench, "acl", {**ACL, "match": text})
+    warnings = _warnings(bench, "acl", {**ALLOW, "match": text})
     assert len(warnings) == 11
     assert warnings[-1] == "29 more warnings of this kind"
     assert not [warning for warning in warnings if "address set set0;" in warning]

@@ -154,7 +154,7 @@ def test_contradictions_can_be_removed_one_by_one(bench: Bench) -> None:
         {**DEFAULT, "match": match, "action": action}
         for match, action in (("ip4", "drop"), ("ip", "allow"), ("tcp", "reject"))
     ]
-    put(bench, *rules)
+    put(bench, *({**rule, "accept_warnings": [CONTRADICTING]} for rule in rules))
     bench.refused("acl", {**DEFAULT, "priority": 7, "refuse": [CONTRADICTING]}, CONTRADICTING)
     bench.run("acl", [Step({**rule, **BOTH, "state": "absent"}) for rule in rules[1:]])
 
@@ -181,7 +181,9 @@ def test_concurrent_change(bench: Bench, module: str, kind: str, name: str, monk
     monkeypatch.setattr(acl_safety, "check_acls", with_concurrent_write)
     rule = {key: value for key, value in HTTPS.items() if key != "port_group"}
     options = {"acl": HTTPS, "topology": {"document": {"port_groups": [{"name": "web", "acls": [rule]}]}}}
-    result = bench.module(module, {**options[module], **BOTH}, fails="invalid_value")
+    result = bench.module(
+        module, {**options[module], **BOTH, "accept_warnings": [CONTRADICTING]}, fails="invalid_value"
+    )
     assert CONTRADICTING in result["msg"]
     assert [row["action"] for row in bench.db.rows("ACL")] == ["drop", "drop"]
 
