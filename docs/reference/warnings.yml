@@ -106,8 +106,8 @@
       level: inform
       meaning: Several NAT rules translate the source address of one host.
     similar_row:
-      level: inform
-      meaning: A task added a row beside one that it may have been meant to replace.
+      level: stop
+      meaning: A task adds a row beside one that it was probably meant to replace.
     spelling_ignored:
       level: inform
       meaning: The database has a value in a spelling that OVN does not read.

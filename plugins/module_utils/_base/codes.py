@@ -176,7 +176,6 @@ INFORM = [
     "security_groups_not_enforced",
     "server_unresponsive",
     "several_source_nat_rules",
-    "similar_row",
     "simulated",
     "snat_ports_taken",
     "some_backends_blocked",
@@ -224,6 +223,7 @@ STOP = [
     "drop_rule_skipped",
     "match_field_ignored",
     "nat_translates_all_ports",
+    "similar_row",
 ]
 
 ERROR = [

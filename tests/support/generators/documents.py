@@ -12,7 +12,13 @@ import random
 from collections.abc import Iterator
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS, Branch, Kind
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import (
+    ROOTS,
+    Branch,
+    Kind,
+    plural,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Entity
 from ansible_collections.northbound.ovn.tests.support.generators.options import identity, options
 from hypothesis import strategies as st
 
@@ -164,3 +170,12 @@ def replaced(document: Document, path: tuple[Any, ...], value: Any) -> Document:
         inner = inner[step]
     inner[path[-1]] = value
     return copied
+
+
+def as_document(entity: Entity, *tasks: dict[str, Any]) -> dict[str, Any]:
+    """Return the document with the rows of some tasks of a module. They must have the same parent."""
+    for parent in entity.parents:
+        if parent.option in tasks[0]:
+            rows = [{option: task[option] for option in task if option != parent.option} for task in tasks]
+            return {plural(parent.table): [{"name": tasks[0][parent.option], parent.column: rows}]}
+    return {plural(entity.table): tasks[0] if entity.singleton else list(tasks)}

@@ -292,6 +292,18 @@ def identity(entity: Entity, schema: Schema) -> Strategy:
     return st.builds(lambda who, where: {**who, **where}, anyhow, home)
 
 
+def values(entity: Entity, schema: Schema) -> dict[str, Strategy]:
+    """Generate a value for each column that the server has, by option."""
+    generated = {}
+    for option in entity.identity:
+        column = entity.column(option)
+        if _has(schema, entity.table, column.name):
+            generated[option] = _one(column, _type(schema, entity.table, column.name))
+    for column in _generated_columns(entity, schema):
+        generated[column.option] = _option(column, _type(schema, entity.table, column.name))
+    return generated
+
+
 def _inline(child: Child, schema: Schema, least: int) -> Strategy:
     row = st.builds(
         lambda who, what: {**who, **what}, identity(child.entity, schema), options(child.entity, schema, required=True)

@@ -21,7 +21,7 @@ from .current import Current
 from .desired import Desired, ListAction, without_removed_entries
 from .expected import ExpectedRows
 from .plan import NEW, Plan, plan, with_complete_lists
-from .read import read
+from .read import lookalike_warnings, read
 from .refuse import refuse_to_remove, refuse_unusable
 from .rules import problems_and_warnings, refuse_problems
 from .unchanged import REFUSALS, existing_problem, unchanged
@@ -168,6 +168,10 @@ def _plan_checked(
     current = read(client, without_removed_entries(desired), present, expected)
     if desired.list_action is ListAction.REMOVE and not current.row:
         return current, Plan()
+    if current.row and current.is_replaced:
+        from .similar_rows import replacing
+
+        desired = replacing(desired, current.row)
     desired = with_complete_lists(desired, current, client.schema)
     if present:
         refuse_unusable(client, desired, current)
@@ -183,10 +187,8 @@ def _plan_checked(
         from .removal import check_rename
 
         check_rename(client, desired, current)
-    if present and not current.row and desired.entity.similar and not desired.additional:
-        from .similar_rows import similar_rows
-
-        current.warnings += similar_rows(client, desired, current)
+    if present and step.changed:
+        current.warnings += lookalike_warnings(client, desired, current)
     return current, step
 
 

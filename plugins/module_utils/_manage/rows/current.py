@@ -27,6 +27,7 @@ class StoredRow:
 class Current:
     """Everything that a plan needs from the database.
 
+    :param is_replaced: `row` only has the key of the desired row, and gets its identity.
     :param parent: the uuid of the parent; `None` if it does not exist yet.
     :param holder: the declaration of the parent's column that holds the row.
     :param holders: every column that holds the row, each with the uuid of its parent.
@@ -46,6 +47,7 @@ class Current:
     """
 
     row: Optional[StoredRow] = None
+    is_replaced: bool = False
     parent: Optional[str] = None
     holder: Optional[Parent] = None
     holders: list[tuple[Parent, str]] = field(default_factory=list)

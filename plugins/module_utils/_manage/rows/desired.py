@@ -191,9 +191,8 @@ def _check_identity(entity: Entity, values: dict[str, Any], arguments: dict[str,
         options = [parent.option for parent in entity.parents]
         if all(option and not arguments.get(option) for option in options):
             missing.append(" or ".join(options))
-    for option in entity.identity:
-        if option not in values and (entity.column(option).required or option == entity.identity[0]):
-            missing.append(option)
+    if not _is_found_by_name(entity, values):
+        missing += _missing_identity(entity, values)
     if missing:
         raise InvalidValue(
             f"needed to identify the {entity.table}",
@@ -203,7 +202,23 @@ def _check_identity(entity: Entity, values: dict[str, Any], arguments: dict[str,
         )
 
 
+def _missing_identity(entity: Entity, values: dict[str, Any]) -> list[str]:
+    missing = []
+    for option in entity.identity:
+        if option not in values and (entity.column(option).required or option == entity.identity[0]):
+            missing.append(option)
+    return missing
+
+
+def _is_found_by_name(entity: Entity, values: dict[str, Any]) -> bool:
+    """Whether a name stands in for the parts of the identity that a task omits."""
+    is_named = entity.key is not None and entity.key.options == ("name",) and values.get("name")
+    return bool(is_named and _missing_identity(entity, values))
+
+
 def _identity(entity: Entity, values: dict[str, Any]) -> dict[str, Any]:
+    if _is_found_by_name(entity, values):
+        return {option: values[option] for option in ("name", *entity.identity) if option in values}
     identity = {}
     for option in entity.identity:
         if option in values:

@@ -24,6 +24,12 @@ def owner(desired: Desired, values: dict[str, Any]) -> Optional[Foreign]:
     return None
 
 
+def is_ignored(desired: Desired, values: dict[str, Any]) -> bool:
+    """Whether a row belongs to another program, and the task can create its own beside it."""
+    foreign = owner(desired, values)
+    return bool(foreign and foreign.beside)
+
+
 def is_marked(foreign: Foreign, values: dict[str, Any]) -> bool:
     """Whether a row is marked as another program's."""
     value = values.get(foreign.column)

@@ -219,6 +219,8 @@ class Planner:
             compared = list(self.desired.columns)
             compared += [child.column for child in self.entity.children if child.option in self.desired.children]
             result.guards.insert(0, unchanged(self.schema, self.entity.table, row, compared))
+            if self.current.is_replaced and self.current.found:
+                result.guards.append(guard(*self.current.found))
             self._guard_references()
         else:
             result.guards.clear()

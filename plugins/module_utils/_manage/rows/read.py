@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 from itertools import chain
-from typing import Any, Optional
+from typing import TYPE_CHECKING, Any, Optional
 
+from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Ambiguous, Conflict, NotFound
 from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select
@@ -17,14 +18,22 @@ from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Attachment, Child, Entity, Parent, Ref
 from .current import Current, StoredRow
-from .desired import Desired, within
+from .desired import Desired, ListAction, within
 from .expected import ExpectedRows
 from .names import WireRow, lookup, name_of, names_in, names_of, naming_selects, references, uuids_of
-from .other_owners import owner
+from .other_owners import is_ignored
 from .parents import held_by, holding, places
-from .stored import canonical_or_raw, columns_of, conditions, referred, row_of
+from .stored import canonical_or_raw, columns_of, conditions, is_same_match, referred, row_of
 from .text_names import TextNames, text_references
 from .validate import check_choices, check_release
+
+if TYPE_CHECKING:
+    from .similar_rows import SimilarRows
+
+_REMEDY = (
+    "To change that row, run the task once with its uuid. To remove it, give its uuid and state: absent. "
+    "If you want both rows, set additional: true"
+)
 
 
 def read(client: Client, desired: Desired, present: bool = True, expected: Optional[ExpectedRows] = None) -> Current:
@@ -35,7 +44,7 @@ def read(client: Client, desired: Desired, present: bool = True, expected: Optio
     :param expected: collects missing parents and references in check mode.
     :raises NotFound: a parent or a referenced row does not exist.
     :raises Ambiguous: several rows match a name or the desired identity.
-    :raises Conflict: the row is in another parent.
+    :raises Conflict: the row is in another parent, or only a lookalike of the row to remove exists.
     """
     schema = client.schema
     check_release(desired, schema)
@@ -83,7 +92,7 @@ def find(
     if current.holder and not current.parent:  # the single row of its table, which is created with its first child
         current.found = (Select(current.holder.table, (), ("_uuid",)), [])
         return current
-    rows = candidates(client, desired, current, present)
+    rows = _candidates(client, desired, current)
     if len(rows) > 1:
         uuids = ", ".join(uuids_of(rows))
         raise Ambiguous(
@@ -95,31 +104,99 @@ def find(
         )
     if rows:
         current.row = row_of(desired.entity, rows[0], schema)
+    elif present:
+        _find_replaced(client, desired, current)
+    elif _minds_similar_rows(desired):
+        _refuse_lookalikes(client, desired, current)
+    if current.row:
         _read_around(client, desired, current, current.row)
     return current
 
 
-def candidates(client: Client, desired: Desired, current: Current, present: bool) -> list[WireRow]:
+def _candidates(client: Client, desired: Desired, current: Current) -> list[WireRow]:
     """Return the rows that match the desired identity, with all declared columns.
 
     Store the select in `current.found`.
     """
     schema = client.schema
     if _needs_siblings(desired):
-        read_siblings(client, desired, current)
+        _read_siblings(client, desired, current)
     if current.siblings is not None:
-        fitting = _fitting(desired, current.siblings, current, schema)
-        if present and not fitting:
-            _refuse_rival(client, desired, current.siblings, current)
-        return fitting
+        return _fitting(desired, current.siblings, current, schema)
     select = _whole_rows(desired.entity, conditions(desired, schema), schema)
     (rows,) = client.select(select)
     current.found = _only_uuids(select, rows)
     fitting = _fitting(desired, rows, current, schema)
-    return fitting if desired.is_unique else _members(client, desired, current, fitting)
+    if desired.is_unique:
+        return fitting
+    members = _members(client, desired, current, fitting)
+    if members or "match" not in desired.identity:
+        return members
+    return _in_other_spelling(client, desired, current)
 
 
-def read_siblings(client: Client, desired: Desired, current: Current) -> None:
+def _in_other_spelling(client: Client, desired: Desired, current: Current) -> list[WireRow]:
+    """Search the parent's rows for a match that the server has not found as text."""
+    search = current.found
+    _read_siblings(client, desired, current)
+    fitting = _fitting(desired, current.siblings or [], current, client.schema)
+    if desired.additional or not desired.columns.get("name"):
+        current.found = search  # only a name must be unique among all siblings, so other new rows are no conflict
+    return fitting
+
+
+def _minds_similar_rows(desired: Desired) -> bool:
+    if desired.uuid or desired.additional or desired.list_action is ListAction.REMOVE:
+        return False
+    return bool(desired.entity.similar)
+
+
+def _similar_rows(client: Client, desired: Desired, current: Current) -> SimilarRows:
+    """Read the rows of the parent, or of a table without parents."""
+    from .similar_rows import SimilarRows
+
+    entity = desired.entity
+    _read_siblings(client, desired, current)
+    wires = current.siblings or []
+    if not entity.parents:
+        (wires,) = client.select(_whole_rows(entity, (), client.schema))
+    return SimilarRows([row_of(entity, wire, client.schema) for wire in wires], current.uuids)
+
+
+def _find_replaced(client: Client, desired: Desired, current: Current) -> None:
+    """Store the row that an edited task replaces in `current`. Without one, refuse a rival of the new row."""
+    if desired.entity.key and _minds_similar_rows(desired):
+        current.row = _similar_rows(client, desired, current).replaced(desired)
+        current.is_replaced = current.row is not None
+    if current.siblings and not current.row:
+        _refuse_rival(client, desired, current.siblings, current)
+
+
+def _refuse_lookalikes(client: Client, desired: Desired, current: Current) -> None:
+    """Refuse to report that a row is absent if the task probably means another one."""
+    from .similar_rows import not_removed
+
+    lookalikes = _similar_rows(client, desired, current).instead_of_missing(desired)
+    if lookalikes:
+        raise not_removed(desired, lookalikes)
+
+
+def lookalike_warnings(client: Client, desired: Desired, current: Current) -> list[Diagnostic]:
+    """Return the warning about the rows that a change was probably meant to replace."""
+    if not _minds_similar_rows(desired):
+        return []
+    from .similar_rows import changes_key, stays_in_effect
+
+    if current.row is None:
+        lookalikes = _similar_rows(client, desired, current).beside_new(desired)
+    elif changes_key(desired, current.row):
+        lookalikes = _similar_rows(client, desired, current).beside_existing(desired, current.row)
+    else:
+        return []
+    return [stays_in_effect(desired.entity, str(desired), lookalikes, _REMEDY)] if lookalikes else []
+
+
+def _read_siblings(client: Client, desired: Desired, current: Current) -> None:
     """Store all rows of the parent in `current`, if there is a parent."""
     if not desired.parent or not current.parent or current.siblings is not None:
         return
@@ -143,7 +220,10 @@ def _only_uuids(select: Select, rows: list[WireRow]) -> tuple[Select, list[WireR
 
 
 def _fitting(desired: Desired, rows: list[WireRow], current: Current, schema: Schema) -> list[WireRow]:
-    return [row for row in rows if matches(desired, row, current, schema) and not _is_ignored(desired, row, schema)]
+    """Return the rows with the desired identity. Another spelling of the match counts if no row has the task's."""
+    fitting = [row for row in rows if matches(desired, row, current, schema) and not _is_ignored(desired, row, schema)]
+    literal = [row for row in fitting if row.get("match") == desired.identity.get("match")]
+    return literal or fitting
 
 
 def _refuse_rival(client: Client, desired: Desired, siblings: list[WireRow], current: Current) -> None:
@@ -190,8 +270,7 @@ def _needs_siblings(desired: Desired) -> bool:
 
 def _is_ignored(desired: Desired, wire: WireRow, schema: Schema) -> bool:
     """Whether a row with the desired identity belongs to another program, and the task can create its own beside it."""
-    foreign = None if desired.uuid else owner(desired, row_of(desired.entity, wire, schema).values)
-    return bool(foreign and foreign.beside)
+    return not desired.uuid and is_ignored(desired, row_of(desired.entity, wire, schema).values)
 
 
 def matches(desired: Desired, wire: WireRow, current: Current, schema: Schema) -> bool:
@@ -212,7 +291,7 @@ def matches(desired: Desired, wire: WireRow, current: Current, schema: Schema) -
             value = current.uuids[column.ref.table, value]
         elif actual is None:
             actual = column.empty
-        if canonical_or_raw(column, actual) != value:
+        if canonical_or_raw(column, actual) != value and not is_same_match(column, value, actual):
             return False
     return True
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable, Mapping
 from typing import Any
 
 from ..._base.ovsdb.changes import uuids_in
@@ -41,6 +41,32 @@ def canonical_or_raw(column: Column, value: Any) -> Any:
         return column.canonical(value)
     except ValueError:
         return value
+
+
+def comparable(column: Column, value: Any) -> Hashable:
+    """Return the form in which all spellings of an option's value are equal. An empty value has the default's form."""
+    if value in (None, "", []):
+        return column.empty or None
+    if column.match:
+        from ..._ovn.match.normal_form import normal_form
+
+        return normal_form(value)
+    canonical = canonical_or_raw(column, value)
+    if isinstance(canonical, list):
+        return tuple(canonical)
+    return canonical or None
+
+
+def is_same_match(column: Column, wanted: Any, actual: Any) -> bool:
+    """Whether two values of a column are spellings of one match expression."""
+    return column.match and comparable(column, wanted) == comparable(column, actual)
+
+
+def option_of(column: Column, values: Mapping[str, Any]) -> Any:
+    """Return the value of an option, given the native values of a row."""
+    if column.key:
+        return column.out_of_map(values.get(column.name) or {})
+    return values.get(column.name)
 
 
 def row_of(entity: Entity, wire: WireRow, schema: Schema) -> StoredRow:

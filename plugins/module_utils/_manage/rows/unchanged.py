@@ -36,7 +36,7 @@ def changing(client: Client, entity: Entity, arguments: dict[str, Any]) -> Optio
         current = find(client, whole)
     except (TaskError, ValueError):  # no database can contain such options
         return None
-    if current.row is None:
+    if current.row is None or current.is_replaced:
         return None
     options = {parent.option: arguments[parent.option] for parent in entity.parents if arguments.get(parent.option)}
     options["uuid"] = current.row.uuid
@@ -54,6 +54,8 @@ def unchanged(client: Client, desired: Desired) -> Optional[tuple[Current, Plan]
         return None
     try:
         current = find(client, without_removed_entries(desired))
+        if current.is_replaced:
+            return None
         desired = with_complete_lists(desired, current, client.schema)
         plan = Planner(desired, current, client.schema).plan(True) if current.row else None
     except TaskError:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, Optional
+from typing import TYPE_CHECKING, Any, Optional
 
 from ..._base.diagnostic import Diagnostic
 from ..._base.errors import SchemaMismatch
@@ -39,6 +39,9 @@ from .planner.prune import Pruner
 from .planner.pruned_row import PrunedRow
 from .planner.references import find, references, refuse_without_vital_rows, texts
 from .planner.snapshot import KnownRows, Snapshot
+
+if TYPE_CHECKING:
+    from .planner.edited_rows import EditedRows
 
 
 def plan_topology(
@@ -110,10 +113,27 @@ class _Planning:
             )
         self._find_outside_rows()
         snapshot.locate(self._plan.nodes, self._problems)
+        edited = self._find_edited_rows(snapshot)
         if self._pruner:
             self._pruner.find()
             self._pruner.take_out_moved(self._plan)
             self._removed = self._pruner.removed
+        if edited:
+            self._current.warnings += edited.warnings(self._removed)
+
+    def _find_edited_rows(self, snapshot: Snapshot) -> Optional[EditedRows]:
+        ownership = self._ownership
+        if ownership.derived or ownership.restored:  # their texts and names are exact
+            return None
+        if not any(kind.entity.similar or "match" in kind.entity.identity for kind in self._kinds):
+            return None
+        from .planner.edited_rows import EditedRows
+
+        edited = EditedRows(self._kinds, snapshot, self._current, ownership.owner, self._problems)
+        edited.find_other_spellings()
+        if not ownership.prune and not ownership.prunes_later:
+            edited.find_replaced_rows()
+        return edited
 
     def _find_outside_rows(self) -> None:
         self._outside_references = references(self._kinds, self._problems)

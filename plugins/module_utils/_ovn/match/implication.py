@@ -5,29 +5,53 @@
 
 from __future__ import annotations
 
+from collections.abc import Hashable
+from functools import cache
+from typing import NamedTuple, Optional
+
 from .check import MatchError, check
-from .satisfiable import intersection, ways
+from .normal_form import normal_term
+from .satisfiable import Way, intersection, ways
 from .tree import And, Node
+
+
+class _Match(NamedTuple):
+    """The ways to match an expression, and for each of its `&&` terms, the ways not to match that term."""
+
+    matching: list[Way]
+    violating: dict[Hashable, list[Way]]
 
 
 def implies(narrow: str, wide: str) -> bool:
     """Whether each packet that matches `narrow` also matches `wide`; false if that is unknown."""
-    try:
-        first, second = check(narrow), check(wide)
-    except MatchError:
-        return False
+    first, second = _analyzed(narrow), _analyzed(wide)
     if not first or not second:
         return False
-    matching = ways(first)
-    # Equal terms decide for port groups and address sets, whose members are unknown.
-    own_terms = set(map(repr, _terms(first.tree)))
-    for term in _terms(second.tree):
-        if repr(term) in own_terms:
-            continue
-        if intersection(matching, ways(second._replace(tree=term), opposite=True)):
+    for term, violating in second.violating.items():
+        # Equal terms decide for port groups and address sets, whose members are unknown.
+        if term not in first.violating and intersection(first.matching, violating):
             return False
     return True
 
 
+@cache
+def _analyzed(text: str) -> Optional[_Match]:
+    try:
+        expression = check(text)
+    except MatchError:
+        return None
+    if not expression:
+        return None
+    violating = {}
+    for term in _terms(expression.tree):
+        violating[normal_term(term)] = ways(expression._replace(tree=term), opposite=True)
+    return _Match(ways(expression), violating)
+
+
 def _terms(node: Node) -> list[Node]:
-    return list(node.nodes) if isinstance(node, And) else [node]
+    if not isinstance(node, And):
+        return [node]
+    terms = []
+    for part in node.nodes:
+        terms += _terms(part)
+    return terms

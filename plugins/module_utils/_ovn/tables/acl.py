@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -36,6 +37,15 @@ def _check_acl(desired: dict[str, Any], current: dict[str, Any] | None, children
         raise InvalidRow("only for the direction from-lport", option="apply_after_lb", remedy="set it to false")
 
 
+def _has_other_name(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
+    return bool(desired.get("name") and existing.get("name") and desired["name"] != existing["name"])
+
+
+def _is_override(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
+    """Whether an ACL with the same match as another one has its own name, or takes precedence."""
+    return _has_other_name(desired, existing) or desired.get("priority", 0) > existing["priority"]
+
+
 ACL = Entity(
     table="ACL",
     identity=("direction", "priority", "match", "tier", "apply_after_lb"),
@@ -62,9 +72,15 @@ ACL = Entity(
     ),
     prepare=_check_acl,
     similar=(
-        Similar(("name",)),
-        Similar(("match", "direction", "tier", "apply_after_lb"), Likeness.SAME_MATCH),
-        Similar(("match", "direction", "priority", "action", "tier", "apply_after_lb"), Likeness.NARROWER_MATCH),
+        Similar(("name",), is_key=True),
+        Similar(("match", "direction", "action"), unless=_has_other_name),
+        Similar(("match", "direction", "tier", "apply_after_lb"), unless=_is_override, on_removal=False),
+        Similar(
+            ("match", "direction", "priority", "action", "tier", "apply_after_lb"),
+            Likeness.NARROWER_MATCH,
+            unless=_has_other_name,
+        ),
     ),
+    edits_that_add=("direction", "match"),
     consults=frozenset({"action", "direction", "label", "options"}),
 )

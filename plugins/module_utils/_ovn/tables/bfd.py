@@ -59,4 +59,5 @@ BFD = Entity(
         EXTERNAL_IDS,
     ),
     prepare=_check_bfd,
+    edits_that_add=("logical_port", "dst_ip"),
 )

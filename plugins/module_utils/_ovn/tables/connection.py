@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
+from typing import Any
 
 from . import syntax
 from .columns import EXTERNAL_IDS
@@ -57,6 +59,10 @@ def listening_port(text: str) -> str:
     return (match["listen"] or "") if match else ""
 
 
+def _has_other_protocol(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
+    return bool(desired["target"].partition(":")[0] != existing["target"].partition(":")[0])
+
+
 def _connection(database: str, parent: str) -> Entity:
     return Entity(
         database=database,
@@ -71,7 +77,10 @@ def _connection(database: str, parent: str) -> Entity:
             Column("other_config", "dict"),
             EXTERNAL_IDS,
         ),
-        similar=(Similar(("target",), Likeness.SAME_LISTENING_PORT),),
+        similar=(
+            Similar(("target",), Likeness.SAME_LISTENING_PORT, on_removal=False),
+            Similar(("target",), Likeness.SAME_LISTENING_PORT, unless=_has_other_protocol, on_creation=False),
+        ),
     )
 
 

@@ -261,7 +261,6 @@ class Likeness(Enum):
     """How a new value resembles an existing one."""
 
     EQUAL = auto()
-    SAME_MATCH = auto()  # apart from spaces
     NARROWER_MATCH = auto()
     NARROWER_NETWORK = auto()
     SAME_LISTENING_PORT = auto()
@@ -269,18 +268,25 @@ class Likeness(Enum):
 
 @dataclass(frozen=True)
 class Similar:
-    """The options that a new row shares with an existing row of its parent that it was probably meant to replace.
+    """The options that a task shares with an existing row of its parent that it probably means.
 
-    An edited task adds such a row if the edit changes the row's identity.
+    Such a lookalike stops a task that would create its own row, or that finds nothing to remove.
 
-    :param options: the first one must have a value. Any other one that a task omits must be empty in the existing row.
+    :param options: the first one must have a value. Any other one that a task omits must be empty in the existing row,
+        unless the task removes a row.
     :param likeness: applies to the first option. The others must be equal.
-    :param unless: whether the desired native columns show that the user means to have both rows.
+    :param unless: whether the desired native columns and those of the existing row show that both rows are wanted.
+    :param is_key: the options identify the row, so the task changes the lookalike, if there is only one.
+    :param resets: the options that such a change clears unless the task sets them.
     """
 
     options: tuple[str, ...]
     likeness: Likeness = Likeness.EQUAL
-    unless: Optional[Callable[[Mapping[str, Any]], bool]] = None
+    unless: Optional[Callable[[Mapping[str, Any], Mapping[str, Any]], bool]] = None
+    on_creation: bool = True
+    on_removal: bool = True
+    is_key: bool = False
+    resets: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -323,7 +329,9 @@ class Entity:
         all. Large documents are compared without the others.
     :param rivals: returns options with values, from the desired native columns. A row of the same parent with these
         values conflicts with a new one. Empty if there is no such conflict.
-    :param similar: a module warns if it creates a row beside such a row.
+    :param similar: how to recognize the row that a task means, although no row has its identity.
+    :param edits_that_add: the options of a composite identity whose edit can add a row and leave the old one, because
+        sites ordinarily have both rows. The `key` takes precedence. Editing a simple identity always adds a row.
     :param newer: called with the desired native columns and those of the current row; returns the part that an older
         release silently ignores, with the first release that supports it. For features that do not change the schema.
     """
@@ -341,6 +349,7 @@ class Entity:
     consults: Optional[frozenset[str]] = None
     rivals: Optional[Callable[[dict[str, Any]], dict[str, Any]]] = None
     similar: tuple[Similar, ...] = ()
+    edits_that_add: tuple[str, ...] = ()
     newer: Optional[Callable[[dict[str, Any], dict[str, Any]], Optional[tuple[str, str]]]] = None
     assigned: tuple[Assigned, ...] = ()
     foreign: tuple[Foreign, ...] = ()
@@ -365,6 +374,11 @@ class Entity:
                 raise ValueError(f"{self.table}: {option} cannot identify a row")
         if self.unique and not self.identity:
             raise ValueError(f"{self.table}: a unique table must have an identity")
+
+    @property
+    def key(self) -> Optional[Similar]:
+        """The options that identify a row even after an edit of its identity."""
+        return next((similar for similar in self.similar if similar.is_key), None)
 
     @property
     def singleton(self) -> bool:

@@ -97,8 +97,9 @@ LOGICAL_ROUTER_POLICY = Entity(
     ),
     prepare=_check_policy,
     similar=(
-        Similar(("match", "priority", "chain"), Likeness.SAME_MATCH),
-        Similar(("match", "action", "chain", "nexthops"), Likeness.SAME_MATCH),
+        Similar(("match", "action", "chain", "nexthops")),
         Similar(("match", "priority", "action", "chain", "nexthops"), Likeness.NARROWER_MATCH),
+        Similar(("match", "priority", "action"), unless=lambda policy, _existing: "chain" in policy, on_creation=False),
     ),
+    edits_that_add=("match", "chain"),
 )

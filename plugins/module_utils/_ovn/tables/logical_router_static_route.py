@@ -62,10 +62,19 @@ def _rivals_of_route(desired: dict[str, Any]) -> dict[str, Any]:
     return network if desired.get("nexthop") == "discard" else {**network, "nexthop": "discard"}
 
 
-def _is_for_ecmp(desired: Mapping[str, Any]) -> bool:
+def _is_for_ecmp(desired: Mapping[str, Any], _existing: Mapping[str, Any]) -> bool:
     """Whether a route has a setting that only makes sense with several next hops."""
     is_symmetric = desired.get("options", {}).get("ecmp_symmetric_reply") == "true"
     return is_symmetric or bool(desired.get("selection_fields"))
+
+
+def _names_other_route(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
+    """Whether a task states a policy, table or port that a route with the same prefix and next hop does not have."""
+    if "policy" in desired and desired["policy"] != (existing["policy"] or "dst-ip"):
+        return True
+    if "route_table" in desired and desired["route_table"] != existing.get("route_table", ""):
+        return True
+    return bool(existing["output_port"]) and desired.get("output_port") not in (None, existing["output_port"])
 
 
 def _newer_route(desired: dict[str, Any], current: dict[str, Any]) -> tuple[str, str] | None:
@@ -97,6 +106,16 @@ LOGICAL_ROUTER_STATIC_ROUTE = Entity(
     prepare=_check_route,
     foreign=(Foreign("external_ids", "ic-learned-route", beside=True),),
     rivals=_rivals_of_route,
-    similar=(Similar(("ip_prefix", "policy", "route_table"), unless=_is_for_ecmp),),
+    similar=(
+        Similar(
+            ("ip_prefix", "policy", "route_table"),
+            unless=_is_for_ecmp,
+            on_removal=False,
+            is_key=True,
+            resets=("nexthop", "output_port", "bfd"),
+        ),
+        Similar(("nexthop", "ip_prefix"), unless=_names_other_route, on_creation=False),
+    ),
+    edits_that_add=("ip_prefix", "policy", "route_table"),
     newer=_newer_route,
 )

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 from . import syntax
@@ -78,6 +79,21 @@ def _nat_rivals(desired: dict[str, Any]) -> dict[str, Any]:
     return {**conditions, **given}
 
 
+def _is_for_other_packets(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
+    """Whether two rules apply to opposite directions, at different gateway ports, or each to its own match."""
+    if {desired["type"], existing["type"]} == {"snat", "dnat"}:
+        return True
+    for column in ("gateway_port", "match"):
+        if desired.get(column) and existing.get(column) and desired[column] != existing[column]:
+            return True
+    return False
+
+
+def _is_no_second_dnat(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
+    # The other types translate the source address, and two such rules for one host have their own warning.
+    return desired["type"] != "dnat" or _is_for_other_packets(desired, existing)
+
+
 NAT = Entity(
     table="NAT",
     identity=("type", "external_ip", "logical_ip", "external_port_range", "gateway_port", "match"),
@@ -100,9 +116,10 @@ NAT = Entity(
     prepare=_prepare_nat,
     rivals=_nat_rivals,
     similar=(
-        Similar(("external_ip", "logical_ip", "gateway_port"), unless=lambda rule: rule["type"] == "snat"),
-        Similar(("logical_ip", "external_ip", "type", "gateway_port"), Likeness.NARROWER_NETWORK),
-        # The other types translate the source address, and two such rules for one host have their own warning.
-        Similar(("logical_ip", "type", "gateway_port"), unless=lambda rule: rule["type"] != "dnat"),
+        Similar(("external_ip", "logical_ip"), unless=_is_for_other_packets),
+        Similar(("logical_ip", "external_ip", "type"), Likeness.NARROWER_NETWORK, unless=_is_for_other_packets),
+        Similar(("match", "type", "external_ip", "logical_ip", "gateway_port"), Likeness.NARROWER_MATCH),
+        Similar(("logical_ip", "type"), unless=_is_no_second_dnat, on_removal=False),
     ),
+    edits_that_add=("type", "logical_ip", "gateway_port", "match"),
 )

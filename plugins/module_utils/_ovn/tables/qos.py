@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 from . import syntax
@@ -42,6 +43,12 @@ def _check_qos(desired: dict[str, Any], current: dict[str, Any] | None, children
         )
 
 
+def _has_other_effect(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
+    """Whether one rule only marks packets, and the other one only limits their rate."""
+    effects = [column for column in ("action", "bandwidth") if _merged(column, dict(desired), None)]
+    return bool(effects) and not any(existing[column] for column in effects)
+
+
 QOS = Entity(
     table="QoS",
     identity=("direction", "priority", "match"),
@@ -56,7 +63,8 @@ QOS = Entity(
     ),
     prepare=_check_qos,
     similar=(
-        Similar(("match", "direction"), Likeness.SAME_MATCH),
-        Similar(("match", "direction", "priority"), Likeness.NARROWER_MATCH),
+        Similar(("match", "direction"), unless=_has_other_effect),
+        Similar(("match", "direction", "priority"), Likeness.NARROWER_MATCH, unless=_has_other_effect),
     ),
+    edits_that_add=("direction", "match"),
 )

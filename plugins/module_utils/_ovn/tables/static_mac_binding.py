@@ -19,4 +19,5 @@ STATIC_MAC_BINDING = Entity(
         Column("mac", check=syntax.mac, required=True),
         Column("override_dynamic_mac", "bool"),
     ),
+    edits_that_add=("logical_port", "ip"),
 )

@@ -47,6 +47,7 @@ class Ownership:
 
     :param owner: the name that marks the rows which the document creates; `None` marks none.
     :param prune: remove the owner's rows that the document no longer contains, at most `limit` of them.
+    :param prunes_later: the document is a batch, and a later transaction prunes.
     :param adopt: also mark existing rows.
     :param only: refuse to change existing rows of others, or to add rules to those of other owners.
     :param sets: the address sets and port groups in the matches of the document, with a path for each. They must not be
@@ -71,6 +72,7 @@ class Ownership:
     owner: Optional[str] = None
     prune: bool = False
     limit: Optional[str] = None
+    prunes_later: bool = False
     adopt: bool = False
     only: bool = False
     sets: Mapping[tuple[str, str], str] = field(default_factory=dict)

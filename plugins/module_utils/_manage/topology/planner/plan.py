@@ -326,7 +326,7 @@ class TreePlanner:
             self.problems.add(new[-1].path, problem)
         if entity.rivals is None:
             return
-        existing = RowIndex(members, self.current)
+        existing = RowIndex(members, self.current, any_spelling=True)
         listed = RowIndex([self._as_row(node, position) for position, node in enumerate(below)], self.current)
         for position, node in enumerate(below):
             rival = replace(node.desired, uuid=None, identity=entity.rivals(node.desired.columns))

@@ -17,8 +17,8 @@ from ...._ovn.tables.columns import OWNER_KEY
 from ...._ovn.tables.declare import Column, Entity, Ref
 from ...rows.current import Current, StoredRow
 from ...rows.desired import Desired
-from ...rows.other_owners import owner
-from ...rows.stored import columns_of, conditions
+from ...rows.other_owners import is_ignored
+from ...rows.stored import columns_of, comparable, conditions
 from ..document.kinds import DYNAMIC_ADDRESSES, Branch, Kind
 from ..document.nodes import Kinds, Node, Problems
 from .settled_rows import is_settled
@@ -40,9 +40,13 @@ class _Index(NamedTuple):
 
 
 class RowIndex:
-    """Rows, indexed by the identity of desired rows."""
+    """Rows, indexed by the identity of desired rows.
 
-    def __init__(self, rows: Iterable[StoredRow], current: Current) -> None:
+    :param any_spelling: compare matches as expressions, which requires parsing all of them.
+    """
+
+    def __init__(self, rows: Iterable[StoredRow], current: Current, any_spelling: bool = False) -> None:
+        self._any_spelling = any_spelling
         self._rows = list(rows)
         self._current = current
         self._indexes: dict[tuple[str, ...], _Index] = {}  # by their options
@@ -58,9 +62,11 @@ class RowIndex:
         values = tuple(desired.identity.values())
         if index.refs:
             values = tuple(map(self._as_stored, index.refs, values))
+        if self._any_spelling:
+            values = _with_normal_matches(desired.entity, options, values)
         rows = index.rows.get(values, [])
         if index.has_rows_beside:
-            return [row for row in rows if not _is_beside(desired, row)]
+            return [row for row in rows if not is_ignored(desired, row.values)]
         return rows
 
     def _as_stored(self, ref: Optional[Ref], value: Any) -> Any:
@@ -72,15 +78,17 @@ class RowIndex:
         rows: dict[tuple[Any, ...], list[StoredRow]] = {}
         identities = zip(*[_identifying(column, self._rows) for column in columns]) if columns else repeat(())
         for row, identity in zip(self._rows, identities):
-            rows.setdefault(identity, []).append(row)
+            key = _with_normal_matches(entity, options, identity) if self._any_spelling else identity
+            rows.setdefault(key, []).append(row)
         refs = [column.ref for column in columns]
         return _Index(rows, refs if any(refs) else [], any(foreign.beside for foreign in entity.foreign))
 
 
-def _is_beside(desired: Desired, row: StoredRow) -> bool:
-    """Whether another program has a row that can exist beside the desired one."""
-    foreign = owner(desired, row.values)
-    return bool(foreign and foreign.beside)
+def _with_normal_matches(entity: Entity, options: tuple[str, ...], values: tuple[Any, ...]) -> tuple[Any, ...]:
+    normal = []
+    for column, value in zip(map(entity.column, options), values):
+        normal.append(comparable(column, value) if column.match else value)
+    return tuple(normal)
 
 
 def _identifying(column: Column, rows: list[StoredRow]) -> Iterator[Any]:
@@ -143,7 +151,7 @@ class Snapshot:
         self._locate_all_below(roots, problems)
 
     def place(self, nodes: Mapping[str, Node], problems: Problems) -> None:
-        """Give nodes these existing rows, by uuid, which are below other parents."""
+        """Give nodes these existing rows, by uuid, which their identity has not found."""
         for kind in {node.kind for node in nodes.values()}:
             self.fetch(kind, [uuid for uuid, node in nodes.items() if node.kind is kind])
         for uuid, node in nodes.items():
