@@ -14,10 +14,10 @@ description:
   - Creates, changes and removes rows in the C(ACL) table of the OVN Northbound database.
   - An ACL allows or drops packets that the ports of a logical switch or port group send or receive. Packets that no ACL
     matches are allowed, unless C(default_acl_drop) is set in O(northbound.ovn.nb_global#module:options).
-  - An ACL is identified by its switch or port group, O(direction), O(priority), O(match), O(tier) and
-    O(apply_after_lb). To change one of these options, remove the ACL and create another one, or give O(uuid). With
-    O(uuid) they are set like all other options. The O(name) does not identify the ACL, but lets the task warn if
-    an edit leaves the old ACL in effect.
+  - O(name) identifies an ACL in its switch or port group. If you edit the task of a named ACL, the module changes that
+    ACL, and the name is enough to remove it. Give each ACL its own name.
+  - An ACL is also found by O(direction), O(priority), O(match), O(tier) and O(apply_after_lb). If you edit one of these
+    options without a name, the task describes another ACL, and fails if the old one looks similar; see O(additional).
   - OVN stores any string as O(match), but C(ovn-controller) ignores an ACL whose match is not a valid expression. The
     module therefore rejects invalid expressions; see O(check_match). To test what an ACL does, use
     M(northbound.ovn.trace_info).
@@ -45,21 +45,20 @@ options:
   direction:
     description:
       - V(from-lport) applies to packets that the ports send, V(to-lport) to packets that they receive.
-      - Required unless O(uuid) is given.
+      - Required unless O(uuid) or the O(name) of an existing ACL is given.
     type: str
     choices: [from-lport, to-lport]
   priority:
     description: Priority of the ACL within its tier, V(0) to V(32767). The matching ACL with the highest priority
-      applies. Required unless O(uuid) is given.
+      applies. Required unless O(uuid) or the O(name) of an existing ACL is given.
     type: int
   match:
     description:
       - Match expression in ovn-sb(5) syntax, for instance V(outport == @web && tcp.dst == 443). Required unless O(uuid)
-        is given.
+        or the O(name) of an existing ACL is given.
       - V(@web) is the port group C(web), and V($admins) is the address set C(admins). Match C(inport) with
         V(from-lport), and C(outport) with V(to-lport).
-      - The string is compared literally, except for leading and trailing spaces. A different spelling of the same
-        expression counts as a different ACL.
+      - Another spelling of the same expression means the same ACL, and does not change the stored text.
     type: str
   tier:
     description: Tier of the ACL, V(0) to V(3). If not given, it is V(0). Needs OVN 23.06.
@@ -73,7 +72,7 @@ options:
     type: str
     choices: [allow, allow-related, allow-stateless, drop, reject, pass]
   name:
-    description: Name of the ACL in logs, at most 63 characters. An empty string removes it.
+    description: Name that identifies the ACL, and appears in logs. At most 63 characters. An empty string removes it.
     type: str
   log:
     description: Whether C(ovn-controller) logs matching packets.
@@ -145,9 +144,11 @@ options:
     type: dict
   additional:
     description:
-      - Set this if you want the ACL in addition to one in the same switch or port group that has the same O(name) or
-        O(match), or a wider O(match) with the same O(priority) and O(action). Otherwise, the task warns when it creates
-        the ACL, because an edited task leaves the old one in effect.
+      - Set this to add the ACL beside one in the same switch or port group that has the same O(name), instead of
+        replacing that ACL.
+      - Unless their names differ, you also need it beside an ACL with the same O(match), or with a wider O(match) and
+        the same O(priority) and O(action). Otherwise, the task fails, because that ACL would stay in effect.
+      - Without this option, O(state=absent) fails if it finds only a similar ACL, such as one in another tier.
     type: bool
     default: false
 seealso:
@@ -184,6 +185,7 @@ EXAMPLES = r"""
 - name: Drop all packets to the web servers
   northbound.ovn.acl:
     port_group: web
+    name: web-default
     direction: to-lport
     priority: 1000
     match: outport == @web
@@ -200,11 +202,8 @@ EXAMPLES = r"""
 - name: Log the packets that the default drop ACL drops
   northbound.ovn.acl:
     port_group: web
-    direction: to-lport
-    priority: 1000
-    match: outport == @web
-    log: true
     name: web-default
+    log: true
     severity: notice
 
 - name: Drop DHCP replies from the ports of the switch

@@ -64,8 +64,9 @@ options:
     type: dict
   additional:
     description:
-      - Set this if you want the connection in addition to one that listens on the same port. Otherwise, the task warns
-        when it creates such a connection, because an edited task leaves the old one in effect.
+      - Set this if you want the connection in addition to one that listens on the same port. Otherwise, the task fails,
+        because that connection would stay in effect.
+      - Without this option, O(state=absent) fails if it finds only a similar connection.
     type: bool
     default: false
 seealso:

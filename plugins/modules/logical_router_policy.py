@@ -101,8 +101,8 @@ options:
   additional:
     description:
       - Set this if you want the policy in addition to one that differs only in O(priority), or only in a wider
-        O(match). Otherwise, the task warns when it creates the policy, because an edited task leaves the old one in
-        effect.
+        O(match). Otherwise, the task fails, because that policy would stay in effect.
+      - Without this option, O(state=absent) fails if it finds only a similar policy.
     type: bool
     default: false
 seealso:

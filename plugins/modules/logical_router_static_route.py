@@ -12,12 +12,11 @@ short_description: Manage static routes of routers
 version_added: 1.0.0
 description:
   - Creates, changes and removes rows in the C(Logical_Router_Static_Route) table of the OVN Northbound database.
-  - A route has no name. Within its router, it is identified by O(ip_prefix), O(policy) and O(route_table). O(nexthop)
-    and O(output_port) are part of the identity only if they are given. Routes that differ only in O(nexthop) or
-    O(output_port) share the traffic (ECMP).
-  - A task with a different O(nexthop) therefore adds a second route. To change the next hop of a route, give its
-    O(uuid), or remove the old route as well. With O(uuid), you can change any option.
-  - If several routes match the given options, the task fails and lists their UUIDs.
+  - Within its router, a route is identified by O(ip_prefix), O(policy) and O(route_table). A task with another
+    O(nexthop) or O(output_port) replaces the route, and clears O(nexthop), O(output_port) and O(bfd) if it omits them.
+  - With O(additional), the task adds a route, and the routes share the traffic (ECMP). O(nexthop) and O(output_port)
+    then select one of them. If the task could mean several routes, it fails and lists their UUIDs.
+  - With O(uuid), you can change any option.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 extends_documentation_fragment:
@@ -86,9 +85,9 @@ options:
     type: dict
   additional:
     description:
-      - Set this if you want the route in addition to one to the same network (ECMP). Otherwise, the task warns when it
-        creates such a route, because an edited task leaves the old one in effect.
-      - O(selection_fields), and C(ecmp_symmetric_reply) in O(options), also prevent the warning.
+      - Set this to add the route beside one to the same network (ECMP), instead of replacing that route.
+      - O(selection_fields), and C(ecmp_symmetric_reply) in O(options), also add the route.
+      - Without this option, O(state=absent) fails if it finds only a similar route, such as one in another table.
     type: bool
     default: false
     aliases: [ecmp]
@@ -118,6 +117,7 @@ EXAMPLES = r"""
     router: edge
     ip_prefix: 0.0.0.0/0
     nexthop: 192.0.2.1
+    ecmp: true
 
 - name: Add a second provider's router as next hop
   northbound.ovn.logical_router_static_route:
@@ -136,6 +136,7 @@ EXAMPLES = r"""
     router: edge
     ip_prefix: 0.0.0.0/0
     nexthop: 192.0.2.2
+    ecmp: true
     bfd: edge-outside 192.0.2.2
 
 - name: Drop packets to a network

@@ -113,8 +113,8 @@ options:
   additional:
     description:
       - Set this if you want the rule in addition to one with the same addresses or a wider O(logical_ip), or to another
-        V(dnat) rule for O(logical_ip). Otherwise, the task warns when it creates the rule, because an edited task
-        leaves the old one in effect.
+        V(dnat) rule for O(logical_ip). Otherwise, the task fails, because that rule would stay in effect.
+      - Without this option, O(state=absent) fails if it finds only a similar rule, such as one with a port range.
     type: bool
     default: false
 seealso:

@@ -71,8 +71,8 @@ options:
   additional:
     description:
       - Set this if you want the rule in addition to one with the same O(match), or a wider O(match) with the same
-        O(priority). Otherwise, the task warns when it creates the rule, because an edited task leaves the old one in
-        effect.
+        O(priority). Otherwise, the task fails, because that rule would stay in effect.
+      - Without this option, O(state=absent) fails if it finds only a similar rule.
     type: bool
     default: false
 seealso:

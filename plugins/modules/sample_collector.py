@@ -49,8 +49,9 @@ options:
     type: dict
   additional:
     description:
-      - Set this if you want the collector in addition to one with the same O(name). Otherwise, the task warns when it
-        creates such a collector, because an edited task leaves the old one in effect.
+      - Set this if you want the collector in addition to one with the same O(name). Otherwise, the task fails, because
+        that collector would stay in effect.
+      - Without this option, O(state=absent) fails if it finds only a similar collector.
     type: bool
     default: false
 seealso:

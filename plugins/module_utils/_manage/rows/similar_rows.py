@@ -194,8 +194,8 @@ def stays_in_effect(entity: Entity, place: str, lookalikes: Lookalikes, remedy: 
     """Return the warning about a row that is written beside its lookalikes."""
     similar = lookalikes.similar
     likeness = "the same" if similar.likeness is Likeness.EQUAL else "an overlapping"
-    message = f"written beside {_labels(entity, lookalikes)} with {likeness} {similar.options[0]}"
-    return Diagnostic("similar_row", place, f"{message}, which stays in effect.", remedy)
+    message = f"the change leaves {_labels(entity, lookalikes)} with {likeness} {similar.options[0]} in effect."
+    return Diagnostic("similar_row", place, message, remedy)
 
 
 def not_removed(desired: Desired, lookalikes: Lookalikes) -> Conflict:

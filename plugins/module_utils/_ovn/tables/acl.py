@@ -73,7 +73,8 @@ ACL = Entity(
     prepare=_check_acl,
     similar=(
         Similar(("name",), is_key=True),
-        Similar(("match", "direction", "action"), unless=_has_other_name),
+        Similar(("match", "direction", "action", "tier", "apply_after_lb"), unless=_has_other_name),
+        Similar(("match", "direction", "action", "priority"), unless=_has_other_name),
         Similar(("match", "direction", "tier", "apply_after_lb"), unless=_is_override, on_removal=False),
         Similar(
             ("match", "direction", "priority", "action", "tier", "apply_after_lb"),

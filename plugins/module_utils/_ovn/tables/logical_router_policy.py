@@ -97,7 +97,8 @@ LOGICAL_ROUTER_POLICY = Entity(
     ),
     prepare=_check_policy,
     similar=(
-        Similar(("match", "action", "chain", "nexthops")),
+        # Only the action tells a policy from its fallback.
+        Similar(("match", "action", "chain", "nexthops"), unless=lambda policy, _existing: "action" not in policy),
         Similar(("match", "priority", "action", "chain", "nexthops"), Likeness.NARROWER_MATCH),
         Similar(("match", "priority", "action"), unless=lambda policy, _existing: "chain" in policy, on_creation=False),
     ),

@@ -108,12 +108,15 @@ def test_after_load_balancing(bench: Bench) -> None:
         MODULE,
         [
             Step(acl, "acl-add web from-lport 1 ip4 drop"),
-            Step({**acl, "apply_after_lb": True}, "--apply-after-lb acl-add web from-lport 1 ip4 drop"),
+            Step(
+                {**acl, "apply_after_lb": True, "additional": True},
+                "--apply-after-lb acl-add web from-lport 1 ip4 drop",
+            ),
             Step({**acl, "apply_after_lb": False}, changed=False),
         ],
     )
     assert len(bench.db.rows("ACL")) == 2
-    bench.run(MODULE, [Step({**acl, "apply_after_lb": True, "state": "absent"}, row={})])
+    bench.run(MODULE, [Step({**acl, "apply_after_lb": True, "additional": True, "state": "absent"}, row={})])
     assert [row["options"] for row in bench.db.rows("ACL")] == [["map", []]]
 
 
@@ -139,7 +142,7 @@ def test_tier(bench: Bench) -> None:
             MODULE,
             [
                 Step({**acl, "tier": 2}),
-                Step(acl),
+                Step({**acl, "additional": True}),
                 Step({**acl, "tier": 0, "action": "pass"}),
                 Step({**acl, "tier": 2}, changed=False),
             ],

@@ -181,13 +181,7 @@ def test_discard_beside_another_route(bench: Bench) -> None:
             "10.9.0.0/16",
         )
         bench.module(MODULE, {"router": "pair", **first})
-        bench.refused(MODULE, {"router": "pair", **second}, "10.9.0.0/16", code="conflict")
-        bench.refused(
-            "topology",
-            {"document": {"logical_routers": [{"name": "pair", "static_routes": [second]}]}},
-            "static_routes[0]",
-            "10.9.0.0/16",
-        )
+        bench.refused(MODULE, {"router": "pair", **second, "ecmp": True}, "10.9.0.0/16", code="conflict")
         bench.module(MODULE, {"router": "pair", **first, "state": "absent"})
     ecmp = [via, {**via, "nexthop": "192.0.2.10"}, {**discard, "route_table": "other"}]
     assert bench.module(

@@ -100,7 +100,7 @@ NOT_REMOVED = [
     ("acl", ACL, {"match": "ip4 && ip4.src == 10.0.0.0/8"}),
     ("acl", {**ACL, "direction": "from-lport", "apply_after_lb": True}, {"apply_after_lb": None}),
     ("qos", QOS, {"priority": 20, "bandwidth": None}),
-    (POLICIES, REROUTE, {"priority": 20, "action": None, "nexthops": None}),
+    (POLICIES, REROUTE, {"priority": 20, "nexthops": None}),
     (ROUTES, {**ROUTE, "route_table": "red"}, {"route_table": None}),
     (ROUTES, ROUTE, {"output_port": "up"}),
     ("nat", {**SNAT, "external_port_range": "1000-2000"}, {"external_port_range": None}),
@@ -289,6 +289,7 @@ def test_replaced_route_loses_the_session_of_its_old_next_hop(bench):
 
 @pytest.mark.parametrize("how", [{"prune": True}, {"exact": True}, {"prune": True, "batch": 1}])
 def test_pruned_row_is_no_lookalike(bench, how):
+    how = {**how, "prune_limit": 1}
     for acl in ({**SSH, "log": True}, SSH | NARROWED):
         _run(bench, "topology", {**_document("acl", acl), "owner": "shop", **how})
     assert [(row["match"], row["log"]) for row in bench.db.rows("ACL")] == [(NARROWED["match"], False)]

@@ -59,7 +59,7 @@ ACLS = Family(
             given=(*_WEB, "acl-add web from-lport 1000 'tcp.dst == 443' allow"),
         ),
         Case(f"--tier=2 {_ADD} pass", _acl("pass", tier=2), given=_WEB),
-        Case(f"--tier=1 {_ADD} drop", _acl("drop", tier=1), given=(*_WEB, f"{_ADD} drop")),
+        Case(f"--tier=1 {_ADD} drop", _acl("drop", tier=1, additional=True), given=(*_WEB, f"{_ADD} drop")),
         Case(
             "acl-del web to-lport 1000 'tcp.dst == 443'",
             _GONE,
@@ -78,7 +78,7 @@ ACLS = Family(
         ),
         Case(
             "--tier=1 acl-del web to-lport 1000 'tcp.dst == 443'",
-            _acl(tier=1, state="absent"),
+            _acl(tier=1, additional=True, state="absent"),
             given=(*_WEB, f"{_ADD} drop", f"--tier=1 {_ADD} drop"),
         ),
         Case(

@@ -71,15 +71,7 @@ DIFFERENCES = {
     "spelling": Difference(
         "The module writes addresses in one form, and recognizes other spellings in the database.", _spell_addresses
     ),
-    "blanks": Difference(
-        (
-            "The module removes spaces around a match. It does not recognize a rule whose match has such spaces, "
-            "and creates another one."
-        ),
-        _strip_match,
-        rewrites=True,
-        apart=True,
-    ),
+    "blanks": Difference("The module removes spaces around a match.", _strip_match),
     "may-exist": Difference(
         "`--may-exist` keeps the action of an existing rule. The module sets the action of the task.",
         _converge_action,

@@ -416,10 +416,7 @@ ACCEPTED = (
             (call("logical_router_static_route", router="edge", ip_prefix="10.9.0.0/16", nexthop="192.0.2.253"),),
             given=(*_EDGE, "lr-route-add edge 10.9.0.0/16 192.0.2.254"),
         ),
-        (
-            "A second next hop for a prefix creates an ECMP route. Without `ecmp: true`, the module "
-            "[warns](modules-and-roles.md#edit-a-rule-or-a-route)."
-        ),
+        "The module replaces the route's next hop. With `ecmp: true`, it adds a second route.",
     ),
     (
         Case(

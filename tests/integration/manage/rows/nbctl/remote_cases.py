@@ -29,7 +29,7 @@ def _cases(tool: str, **database: str) -> tuple[Case, ...]:
         Case("set-connection pssl:6641 ptcp:6643:[::1]", (connection(), connection("ptcp:6643:[::1]")), tool=tool),
         Case(
             "set-connection pssl:6641",
-            (connection(), connection("ptcp:6641", **gone)),
+            (connection(additional=True), connection("ptcp:6641", **gone)),
             given=("set-connection ptcp:6641",),
             tool=tool,
         ),
