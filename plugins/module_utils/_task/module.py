@@ -20,6 +20,7 @@ from .._base.diagnostic import Diagnostic
 from .._base.errors import InvalidValue
 from .._base.ovsdb.client import Client
 from .._base.ovsdb.connection import Tls
+from .._base.ovsdb.resolver import split_remotes
 from .._base.time_limit import limit_work
 from .key_options import KeyPathModule
 from .outcome import missing_library
@@ -139,8 +140,8 @@ def only_leader(params: dict[str, Any]) -> bool:
 
     If the only address is a socket of this host, its server passes changes on to the leader.
     """
-    remotes = params["remotes"]
-    return params["leader_only"] and not (len(remotes) == 1 and remotes[0].startswith("unix:"))
+    servers, _cluster_ids = split_remotes(",".join(params["remotes"]))
+    return params["leader_only"] and not (len(servers) == 1 and servers[0].startswith("unix:"))
 
 
 def northbound(params: dict[str, Any], database: str = NORTHBOUND) -> Client:
@@ -156,7 +157,7 @@ def any_database(params: dict[str, Any], database: str) -> Client:
 
     if params["remotes"] is None:
         socket, variable = LOCAL[database]
-        params["remotes"] = os.environ.get(variable, socket).split(",")
+        params["remotes"] = [os.environ.get(variable, socket)]
     refuse_wait(database, params.get("wait", "none"))
     return northbound(params, database)
 

@@ -19,7 +19,7 @@ from ansible.module_utils.basic import AnsibleModule
 from .._base.diagnostic import Diagnostic
 from .._base.errors import InvalidValue, TaskError
 from .._base.ovsdb.client import Client, Select
-from .._base.ovsdb.resolver import host_name_in
+from .._base.ovsdb.remotes import parse_remotes
 from .._base.program.daemons import Daemons
 from .._base.text import few
 from .._deploy.cluster.member import run_tool
@@ -316,9 +316,11 @@ def copy_northbound(module: AnsibleModule, paths: Mapping[str, str], remotes: li
         ]
     if not only_leader(params):
         command.append("--no-leader-only")
-    if any(host_name_in(remote) for remote in remotes):  # ovsdb-client would try only one address of each name
+    parsed = parse_remotes(remotes)
+    servers = parsed.servers
+    if not parsed.suit_programs:
         with closing(Client(NORTHBOUND, remotes, files, params["timeout"], only_leader(params))) as client:
-            remotes = [client.server().numeric]
-    command += ["backup", ",".join(remotes), NORTHBOUND]
+            servers = [client.server().numeric]
+    command += ["backup", ",".join(servers), NORTHBOUND]
     # The data does not pass through Python, because it may be large.
     run_tool(module.run_command, ["sh", "-c", 'exec "$@" >"$0"', target, *command])

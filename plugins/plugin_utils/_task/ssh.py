@@ -15,6 +15,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectFailed, InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.resolver import split_remotes
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.schema import Schema
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
 
@@ -41,14 +42,15 @@ class RemoteNorthbound:
     """Reads the Northbound as a `Client` does, with ovsdb-client on a central host."""
 
     def __init__(self, host: str, remotes: list[str], timeout: int) -> None:
-        if len(remotes) != 1 or not remotes[0].startswith("unix:"):
+        servers, cluster_ids = split_remotes(",".join(remotes))
+        if cluster_ids or len(servers) != 1 or not servers[0].startswith("unix:"):
             raise InvalidValue(
                 f"with ssh, it must be one unix socket of this host, but is {', '.join(remotes)}",
                 option="remotes",
                 remedy="remove it, and unset OVN_NB_DB",
             )
         self._host = host
-        self._remote = remotes[0]
+        self._remote = servers[0]
         self._timeout = timeout
         self.schema = Schema(json.dumps(self._run("get-schema", "OVN_Northbound")))
 

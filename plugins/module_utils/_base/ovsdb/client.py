@@ -9,7 +9,6 @@ import errno
 import os
 import pwd
 import random
-import re
 import time
 from collections.abc import Callable, Mapping
 from functools import lru_cache
@@ -34,15 +33,26 @@ from ..errors import (
     reading_from,
 )
 from .connection import Connection, Tls
-from .remotes import Server, servers_of
+from .remotes import Server, parse_remotes, servers_of
 from .resolver import Lookup
 from .schema import Schema
 
-REMOTE = re.compile(r"unix:/.+|(tcp|ssl):(\[[0-9A-Fa-f:.%\w]+\]|[^\[\]:\s]+):\d{1,5}")
 RETRY_MIN, RETRY_MAX = 0.05, 1.0  # seconds between two rounds over the remotes
 # Seconds for each of several servers or lookups in the first round; doubled in every further round. Unreachable hosts
 # cost little time, and busy ones get enough.
 PATIENCE = 0.5
+_USE_ACTIVE = "add the active server to remotes if this is the backup of an active-backup pair, or use a writable port"
+
+
+class _ReadOnly(TransactionFailed):
+    """The server rejected a write, because it is a backup, or because its listener is read-only."""
+
+
+class _NotActive(NotLeader):
+    """A standalone server does not accept writes."""
+
+    transient = False
+
 
 _ERRORS = {
     "timed out": GuardFailed,
@@ -56,6 +66,11 @@ _ERRORS = {
     # the cluster may have committed the transaction: the caller reads again
     "cluster error": ConnectionLost,
     "not leader": ConnectionLost,
+    "not allowed": _ReadOnly,
+}
+_REMEDIES: dict[type[TaskError], str] = {
+    ReferentialViolation: "remove the remaining references first",
+    _ReadOnly: _USE_ACTIVE,
 }
 
 
@@ -167,7 +182,7 @@ class Client:
         addresses, and is resolved again for each new connection.
     :param tls: the files for `ssl:` remotes.
     :param timeout: seconds from creation until all operations of the client must be finished.
-    :param leader_only: only use the leader of a cluster.
+    :param leader_only: only use the leader of a cluster, and prefer the active server of an active-backup pair.
     """
 
     def __init__(
@@ -175,28 +190,19 @@ class Client:
     ) -> None:
         self.database = database
         self.deadline = time.monotonic() + timeout
-        self._remotes = list(remotes)
+        self._remotes, self._cluster_id = parse_remotes(remotes)
         self._tls = tls
         self._leader_only = leader_only
         self._connection: Connection | None = None
         self._schema: Schema  # set by _inspect
-        if not remotes:
-            raise InvalidValue(
-                "must not be empty", option="remotes", remedy="set at least one, such as ssl:192.0.2.1:6641"
-            )
-        for remote in remotes:
-            if not REMOTE.fullmatch(remote):
+        self._is_standalone = False  # set by _inspect
+        self._needs_active = False  # whether a server has rejected a write
+        secure = [remote for remote in self._remotes if remote.startswith("ssl:")]
+        if secure:
+            if tls is None:
                 raise InvalidValue(
-                    f"{remote!r} is not valid",
-                    option="remotes",
-                    remedy="use unix:/PATH, tcp:HOST:PORT or ssl:HOST:PORT, with brackets around an IPv6 address",
-                    remote=remote,
+                    f"{secure[0]} needs private_key, certificate and ca_cert", option="remotes", remote=secure[0]
                 )
-            if remote.startswith("ssl:") and tls is None:
-                raise InvalidValue(
-                    f"{remote} needs private_key, certificate and ca_cert", option="remotes", remote=remote
-                )
-        if any(remote.startswith("ssl:") for remote in remotes) and tls:
             tls.install()
         random.shuffle(self._remotes)
 
@@ -241,6 +247,14 @@ class Client:
         :raises ConnectionLost: there was no reply; the transaction may have been committed.
         :raises TaskError: the server rejected the transaction; nothing was written.
         """
+        try:
+            return self._transact_once(operations)
+        except _ReadOnly:  # the active server was slow to respond, or the servers have changed their roles
+            self.close()
+            self._needs_active = True
+        return self._transact_once(operations)
+
+    def _transact_once(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
         connection = self._connected()
         try:
             results = connection.call("transact", [self.database, *operations], self.deadline)
@@ -271,19 +285,27 @@ class Client:
         while True:
             errors: list[ConnectFailed] = []
             is_cut_short = False  # whether a server might have responded with more patience
+            backup: Server | None = None
             for remote in self._remotes:
                 try:
                     servers = servers_of(remote, self._attempt_deadline(patience, len(self._remotes)), lookups)
                 except NameNotResolved as e:
                     errors.append(e)
                     continue
+                candidates = len(self._remotes) * len(servers)
+                only_active = candidates > 1 and (self._leader_only or self._needs_active)
                 for server in servers:
-                    deadline = self._attempt_deadline(patience, len(self._remotes) * len(servers))
+                    deadline = self._attempt_deadline(patience, candidates)
                     try:
-                        return self._try(server, deadline)
+                        return self._try(server, deadline, only_active)
+                    except _NotActive as e:
+                        errors.append(e)
+                        backup = server
                     except ConnectFailed as e:
                         errors.append(e)
                         is_cut_short |= time.monotonic() >= deadline
+            if backup and not self._needs_active:  # it can still answer queries
+                return self._try(backup, self.deadline, only_active=False)
             retry = is_cut_short or any(self._is_worth_a_retry(error) for error in errors)
             if not retry or time.monotonic() + pause > self.deadline:
                 raise _on_central_hosts(combined(self.database, errors), self.database)
@@ -300,11 +322,13 @@ class Client:
         """A single remote fails at once, unless its cluster may be electing a leader."""
         return error.transient and (len(self._remotes) > 1 or isinstance(error, NotLeader))
 
-    def _try(self, server: Server, deadline: float) -> Connection:
+    def _try(self, server: Server, deadline: float, only_active: bool) -> Connection:
         remote = server.remote
         connection = Connection(remote, deadline, server.address)
         try:
             self._inspect(connection, deadline)
+            if only_active and self._is_standalone:
+                self._check_active(connection, deadline)
         except TaskError as e:
             connection.close()
             plain = remote.startswith("tcp:")
@@ -317,7 +341,7 @@ class Client:
 
     def _inspect(self, connection: Connection, deadline: float) -> None:
         """Check in `_Server` that this server has the database, is connected to its cluster, and leads if necessary."""
-        row = connection.monitor_database(self.database, ("model", "leader", "schema"), deadline)
+        row = connection.monitor_database(self.database, ("model", "leader", "schema", "cid"), deadline)
         remote = connection.remote
         server = connection.server
         if not row:
@@ -326,6 +350,7 @@ class Client:
             )
         if not row.get("connected") or not isinstance(row.get("schema"), str):
             raise NotLeader(f"{server} is not connected to its cluster", remote=remote)
+        check_cluster(server, row, self._cluster_id)
         if self._leader_only and row.get("model") == "clustered" and not row.get("leader"):
             raise NotLeader(
                 f"{server} is not the leader of its cluster",
@@ -336,6 +361,23 @@ class Client:
             raise _permanent(NotLeader(f"{server} is a relay", remedy="set leader_only to false", remote=remote))
         with reading_from(remote):
             self._schema = _parsed(row["schema"])
+        self._is_standalone = row.get("model") == "standalone"
+
+    def _check_active(self, connection: Connection, deadline: float) -> None:
+        """Check that a server accepts writes. `_Server` does not show this, but a backup rejects an empty commit."""
+        results = connection.call("transact", [self.database, {"op": "commit", "durable": False}], deadline)
+        with reading_from(connection.remote):
+            is_read_only = _ERRORS.get(results[0].get("error")) is _ReadOnly
+        if is_read_only:
+            message = f"{connection.server} is read-only, like the backup server of an active-backup pair"
+            raise _NotActive(message, remedy=_USE_ACTIVE, remote=connection.remote)
+
+
+def check_cluster(server: Server, row: Mapping[str, Any], cluster_id: str) -> None:
+    """Check that a database's row in `_Server` has the cluster ID, if the remotes name one."""
+    if cluster_id and row.get("cid") != ["uuid", cluster_id]:
+        message = f"{server} is not a member of the cluster {cluster_id}"
+        raise _permanent(ConnectFailed(message, remedy="check the cid: entry in remotes", remote=server.remote))
 
 
 @lru_cache(maxsize=8)
@@ -377,12 +419,11 @@ def _error(result: dict[str, Any], operation: dict[str, Any], remote: str) -> Ta
     error = result["error"]
     details = result.get("details", "")
     kind = _ERRORS.get(error, TransactionFailed)
-    remedy = "remove the remaining references first" if kind is ReferentialViolation else None
     table = operation.get("table")
     where = f"{operation['op']} on {table}" if table else "commit"
     return kind(
         f"{remote} rejected the transaction at {where}: {error}: {details}",
-        remedy=remedy,
+        remedy=_REMEDIES.get(kind),
         table=table,
         remote=remote,
         details=details or error,

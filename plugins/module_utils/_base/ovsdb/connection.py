@@ -12,16 +12,16 @@ import os
 import socket
 import ssl
 import time
-from typing import Any, NamedTuple
+from typing import Any, ClassVar, NamedTuple, Optional
 
 # the module reports a missing library when it runs; its documentation does not need one
 with contextlib.suppress(ImportError):
-    from ovs import poller
-    from ovs.stream import Stream
+    from ovs import poller, socket_util
+    from ovs.stream import SSLStream, Stream, TCPStream
 
 from ..errors import ConnectFailed, ConnectionLost, TaskError, Timeout, TlsFailed, reading_from
 from .remotes import Server
-from .resolver import host_name_in
+from .resolver import host_and_port, host_name_in
 from .schema import check_text
 
 CHUNK = 1 << 18  # bytes per read; larger reads are not faster
@@ -37,14 +37,15 @@ class Tls(NamedTuple):
     ca_cert: str
 
     def install(self) -> None:
-        """Set the files in the `ovs` library, which keeps them for the whole process."""
-        self.check()
-        Stream.ssl_set_private_key_file(self.private_key)
-        Stream.ssl_set_certificate_file(self.certificate)
-        Stream.ssl_set_ca_cert_file(self.ca_cert)
+        """Use these files for all connections of the process."""
+        self.context()
+        Connection.tls = self
 
-    def check(self) -> None:
-        """Find a wrong file. The library would only report it when it connects, and leave the socket open."""
+    def context(self) -> ssl.SSLContext:
+        """Read the files.
+
+        :raises TlsFailed: a file cannot be used.
+        """
         for option, path in self._asdict().items():
             if not os.access(path, os.R_OK):
                 raise TlsFailed(
@@ -53,6 +54,8 @@ class Tls(NamedTuple):
                     remedy="set the path of a PEM file that the user who runs the module can read",
                 )
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname = False  # OVN only checks the CA
+        context.minimum_version = ssl.TLSVersion.TLSv1_2
         try:
             context.load_verify_locations(self.ca_cert)
         except ssl.SSLError as e:
@@ -64,6 +67,7 @@ class Tls(NamedTuple):
         except ssl.SSLError as e:
             files = f"certificate {self.certificate} and private_key {self.private_key}"
             raise TlsFailed(f"{files} do not belong together, or are not in PEM format: {e}", details=str(e)) from e
+        return context
 
 
 class Framer:
@@ -138,6 +142,20 @@ _REMEDIES = {
 }
 
 
+def _socket_address(remote: str) -> tuple[int, tuple[Any, ...]]:
+    """Return the family and the socket address of a remote with an IP address.
+
+    :raises OSError: the scope of an IPv6 address is not a network device.
+    """
+    host, port = host_and_port(remote)
+    if ":" not in host:
+        return socket.AF_INET, (host, port)
+    address, _percent, scope = host.partition("%")
+    if not scope or scope.isdecimal():
+        return socket.AF_INET6, (address, port, 0, int(scope or 0))
+    return socket.AF_INET6, (address, port, 0, socket.if_nametoindex(scope))
+
+
 class Connection:
     """A connection that handles one request at a time.
 
@@ -147,6 +165,8 @@ class Connection:
     :raises ConnectFailed: the server refuses connections or is unreachable.
     :raises TlsFailed: the handshake failed.
     """
+
+    tls: ClassVar[Optional[Tls]] = None  # see Tls.install
 
     def __init__(self, remote: str, deadline: float, address: str = "") -> None:
         self.remote = remote
@@ -176,12 +196,34 @@ class Connection:
 
     def _open(self) -> tuple[int, Any]:
         try:
-            error, stream = Stream.open(self.server.numeric)
+            if self.remote.startswith("unix:"):
+                error, stream = Stream.open(self.remote)
+            else:
+                error, stream = self._open_tcp()
         except ssl.SSLError as e:
             raise self._tls_failed(e) from e
         except (OSError, OverflowError, ValueError) as e:
             raise ConnectFailed(f"cannot connect to {self.server}: {e}", remote=self.remote, details=str(e)) from e
         return error, stream
+
+    def _open_tcp(self) -> tuple[int, Any]:
+        """Begin to connect. `Stream.open` would drop the scope of an IPv6 address, and the host name for TLS (SNI)."""
+        family, address = _socket_address(self.server.numeric)
+        context = None
+        if self.remote.startswith("ssl:"):
+            if self.tls is None:
+                raise TlsFailed(f"{self.remote} needs private_key, certificate and ca_cert", remote=self.remote)
+            context = self.tls.context()  # the files may have been renewed
+        sock = socket.socket(family)
+        sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        if context:
+            name = host_name_in(self.remote) or None
+            sock = context.wrap_socket(sock, server_hostname=name, do_handshake_on_connect=False)
+        error = socket_util.inet_connect_active(sock, address, family, Stream.DSCP_DEFAULT)
+        if error:
+            return error, None
+        stream_class = SSLStream if context else TCPStream
+        return 0, stream_class(sock, self.remote, errno.EAGAIN)
 
     # The TLS stream of the ovs library reports failures as an errno with another meaning. Where the reason matters,
     # these methods use the socket directly.
@@ -190,8 +232,6 @@ class Connection:
         try:
             error = int(Stream.connect(self._stream))
             if not error and isinstance(self._stream.socket, ssl.SSLSocket):
-                if self.server.address and not self._stream.socket.server_hostname:
-                    self._indicate_server_name()
                 self._stream.socket.do_handshake()
         except ssl.SSLWantReadError:
             return errno.EAGAIN
@@ -200,15 +240,6 @@ class Connection:
         except OSError as e:
             raise ConnectFailed(f"cannot connect to {self.server}: {e}", remote=self.remote, details=str(e)) from e
         return error
-
-    def _indicate_server_name(self) -> None:
-        """Send the host name in the handshake (SNI), as ovn-nbctl does. The library's TLS settings stay in effect."""
-        context = self._stream.socket.context
-        plain = socket.socket(fileno=self._stream.socket.detach())
-        plain.setblocking(False)
-        self._stream.socket = context.wrap_socket(
-            plain, server_hostname=host_name_in(self.remote), do_handshake_on_connect=False
-        )
 
     def _read(self) -> tuple[int, bytes]:
         if not isinstance(self._stream.socket, ssl.SSLSocket):

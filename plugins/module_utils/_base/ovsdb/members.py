@@ -13,9 +13,9 @@ from contextlib import closing
 from typing import NamedTuple
 
 from ..errors import ConnectFailed, NameNotResolved, NotLeader, TaskError
-from .client import combined
+from .client import check_cluster, combined
 from .connection import Connection
-from .remotes import Server, servers_of
+from .remotes import Server, parse_remotes, servers_of
 
 PATIENCE = 2  # seconds for a member with a quorum, if one without has answered
 
@@ -40,12 +40,13 @@ class Poll:
 
     def __init__(self, database: str, remotes: Sequence[str], deadline: float) -> None:
         self._database = database
-        self._expected = len(remotes)  # answers; it grows before the addresses of a host name are asked
+        servers, self._cluster_id = parse_remotes(remotes)
+        self._expected = len(servers)  # answers; it grows before the addresses of a host name are asked
         self._lock = threading.Lock()
         self._deadline = deadline
         self._patience = min(time.monotonic() + PATIENCE, deadline)
         self._answers: queue.SimpleQueue[Member | ConnectFailed] = queue.SimpleQueue()
-        for remote in remotes:
+        for remote in servers:
             threading.Thread(target=self._collect, args=(remote,), daemon=True).start()
 
     def _collect(self, remote: str) -> None:
@@ -68,8 +69,9 @@ class Poll:
         try:
             with closing(Connection(remote, self._deadline, server.address)) as connection:
                 row = connection.monitor_database(
-                    self._database, ("model", "leader", "schema", "index"), self._deadline
+                    self._database, ("model", "leader", "schema", "index", "cid"), self._deadline
                 )
+            check_cluster(server, row, self._cluster_id)
         except TaskError as e:
             return e if isinstance(e, ConnectFailed) else ConnectFailed(e.message, remote=remote)
         if not isinstance(row.get("schema"), str):

@@ -1,16 +1,79 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Remotes with host names, and the servers behind them."""
+"""Check the remotes that a user wrote, and find the servers behind them."""
 
 from __future__ import annotations
 
+import re
 import socket
 import time
+from collections.abc import Sequence
 from typing import NamedTuple
 
-from ..errors import NameNotResolved
-from .resolver import Lookup, host_and_port, host_name_in
+from ..errors import InvalidValue, NameNotResolved
+from .resolver import Lookup, host_and_port, host_name_in, split_remotes
+
+_REMOTE = re.compile(r"unix:/.+|(tcp|ssl):(\[[^\[\]\s]+\]|[^\[\]:\s]+)(:[0-9]{1,5})?")
+_UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+_FORMS = "use unix:/PATH, tcp:HOST:PORT or ssl:HOST:PORT, with brackets around an IPv6 address"
+
+
+class Remotes(NamedTuple):
+    """The remotes of one database. With `cluster_id`, only the members of this cluster are suitable."""
+
+    servers: list[str]
+    cluster_id: str
+
+    @property
+    def suit_programs(self) -> bool:
+        """Whether OVN's programs can choose the server.
+
+        They try only one address of a host name, and abort at a cluster ID unless the list is sorted.
+        """
+        return not self.cluster_id and not any(map(host_name_in, self.servers))
+
+
+def parse_remotes(entries: Sequence[str]) -> Remotes:
+    """Read a list of remotes as ovn-nbctl does. An entry can itself be a comma-separated list.
+
+    :raises InvalidValue: a remote is malformed, or there is none.
+    """
+    servers, cluster_ids = split_remotes(",".join(entries))
+    if not servers:
+        raise InvalidValue("must name a server", option="remotes", remedy="set one, such as ssl:192.0.2.1:6641")
+    for cluster_id in cluster_ids:
+        if not _UUID.fullmatch(cluster_id):
+            raise _invalid(f"cid:{cluster_id}", "write the whole cluster ID, which `ovsdb-tool db-cid` prints")
+        if cluster_id != cluster_ids[0]:
+            raise _invalid(f"cid:{cluster_id}", f"list only one cluster ID; the other one is {cluster_ids[0]}")
+    return Remotes([_checked(server) for server in servers], cluster_ids[0] if cluster_ids else "")
+
+
+def _checked(remote: str) -> str:
+    """Return the remote of a server, with the default port if it has none."""
+    form = _REMOTE.fullmatch(remote)
+    if form is None:
+        if remote.startswith(("ptcp:", "pssl:", "punix:")):
+            raise _invalid(remote, f"this is the form on which a server listens; {_FORMS}")
+        if " " in remote:
+            raise _invalid(remote, f"separate several remotes with commas, and {_FORMS}")
+        raise _invalid(remote, _FORMS)
+    if remote.startswith("unix:"):
+        return remote
+    host, port = host_and_port(remote)
+    if not 0 < port < 65536:
+        raise _invalid(remote, "the port must be between 1 and 65535")
+    if not host_name_in(remote):
+        try:
+            socket.inet_pton(socket.AF_INET6 if ":" in host else socket.AF_INET, host.partition("%")[0])
+        except (OSError, ValueError):
+            raise _invalid(remote, f"{host} is neither an IP address nor a host name") from None
+    return remote if form[3] else f"{remote}:{port}"
+
+
+def _invalid(remote: str, remedy: str) -> InvalidValue:
+    return InvalidValue(f"{remote!r} is not valid", option="remotes", remedy=remedy, remote=remote)
 
 
 class Server(NamedTuple):

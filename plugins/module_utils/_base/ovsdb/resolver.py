@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Resolve the host names in remotes with the system's resolver, within a time limit.
+"""Split remotes, and resolve their host names with the system's resolver, within a time limit.
 
 The `ovs` library resolves names only with the optional `unbound` package, and then uses only one address. The
 ovn_controller role installs this file in the ovn_chassis package, so it imports only the standard library.
@@ -9,7 +9,34 @@ ovn_controller role installs this file in the ovn_chassis package, so it imports
 
 from __future__ import annotations
 
+import os
 import socket
+
+
+def split_remotes(text: str) -> tuple[list[str], list[str]]:
+    """Return the servers and the cluster IDs in a comma-separated list of remotes, without checking them.
+
+    As in ovsdb(7), the path of a socket can contain commas, and can be relative to the run directory of Open vSwitch.
+    """
+    entries: list[str] = []
+    for piece in text.split(","):
+        if not piece.strip():
+            continue
+        if entries and entries[-1].startswith("unix:") and ":" not in piece:
+            entries[-1] += f",{piece}"
+        else:
+            entries.append(piece.lstrip())
+    servers = []
+    cluster_ids = []
+    for entry in map(str.rstrip, entries):
+        method, _colon, rest = entry.partition(":")
+        if method == "cid":
+            cluster_ids.append(rest.lower())
+        elif method == "unix" and rest:
+            servers.append(f"unix:{os.path.join(os.environ.get('OVS_RUNDIR') or '/var/run/openvswitch', rest)}")
+        else:
+            servers.append(entry)
+    return servers, cluster_ids
 
 
 def host_and_port(remote: str) -> tuple[str, int]:

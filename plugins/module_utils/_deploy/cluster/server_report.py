@@ -12,7 +12,7 @@ from typing import Any
 
 from ..._base.errors import InvalidValue, NameNotResolved
 from ..._base.ovsdb.remotes import servers_of
-from ..._base.ovsdb.resolver import host_name_in
+from ..._base.ovsdb.resolver import host_name_in, split_remotes
 from ..._base.program.run import Run
 from ..ovs import liveness
 from .member import (
@@ -75,7 +75,8 @@ def gather(run: Run, db: Database, params: dict[str, Any]) -> dict[str, dict[str
         if params[option]:
             tls += [flag, params[option]]
     members = {}
-    for remote in params["remotes"]:
+    remotes, _cluster_ids = split_remotes(",".join(params["remotes"]))
+    for remote in remotes:
         member: dict[str, Any] = dict.fromkeys(
             ("error", "connected", "leader", "cid", "sid", "index", "schema_version")
         )

@@ -11,6 +11,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import NotFound
 from ..._base.ovsdb.client import Client, Select
+from ..._base.ovsdb.resolver import split_remotes
 from .interfaces import everything, is_gone, replaced
 
 Row = Mapping[str, Any]
@@ -111,7 +112,8 @@ def mappings(keys: Mapping[str, str]) -> dict[str, str]:
 
 def southbound_remotes(keys: Mapping[str, str]) -> list[str]:
     """Return the configured addresses of the Southbound."""
-    return _items(keys.get("ovn-remote"))
+    servers, _cluster_ids = split_remotes(keys.get("ovn-remote", ""))
+    return servers
 
 
 def configured_hostname(keys: Mapping[str, str]) -> Optional[str]:

@@ -27,7 +27,7 @@ def tls_problem(run: Run, unit: str) -> str:
         return ""
     tls = Tls(options["private-key"], options["certificate"], options["ca-cert"])
     try:
-        tls.check()
+        tls.context()
     except TlsFailed as e:
         return e.message
     check_expiry = ["openssl", "x509", "-checkend", "0", "-in", tls.certificate]

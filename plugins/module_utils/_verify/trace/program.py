@@ -16,7 +16,7 @@ from typing import Optional
 from ..._base.errors import ConnectionLost, InvalidValue, TaskError, Timeout
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.connection import Connection, Tls
-from ..._base.ovsdb.resolver import host_name_in
+from ..._base.ovsdb.remotes import parse_remotes
 from ..._base.program.run import Run
 from ..._base.program.shell import PIDFILE, Shell
 from ..._base.untrusted_files import open_file
@@ -155,9 +155,10 @@ class Program:
         ]
 
     def _resolved_server(self) -> TracedServer:
-        """Replace host names with the address that the module uses. ovn-trace would try only one address of each."""
-        if not any(host_name_in(remote) for remote in self._server.remotes):
-            return self._server
+        """Return the remotes for ovn-trace. If it cannot choose among them, it gets the server that the module uses."""
+        remotes = parse_remotes(self._server.remotes)
+        if remotes.suit_programs:
+            return replace(self._server, remotes=tuple(remotes.servers))
         return replace(self._server, remotes=(self._southbound.server().numeric,))
 
     def run(self, command: list[str]) -> tuple[str, list[str]]:

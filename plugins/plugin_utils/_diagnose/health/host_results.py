@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.resolver import split_remotes
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.liveness import STOPPED
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import UplinkVlans
@@ -172,7 +173,7 @@ class ChassisState(NamedTuple):
         return cls(
             faults=[from_finding(finding) for finding in result["findings"]],
             connection=chassis["connection"],
-            remotes=chassis.get("external_ids", {}).get("ovn-remote", "").replace(",", " ").split(),
+            remotes=split_remotes(chassis.get("external_ids", {}).get("ovn-remote", ""))[0],
             forwards=chassis.get("forwards", False),
             offloads=result.get("offloads", False),
             tunnel_addresses=[encap["ip"] for encap in chassis["encaps"]],

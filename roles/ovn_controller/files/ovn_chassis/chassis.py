@@ -28,6 +28,7 @@ from .port_settings import (
     read_port,
     with_gateway,
 )
+from .resolver import split_remotes
 
 RELEASE = 5  # seconds in which another chassis releases the port of a workload that it has stopped
 SETTLED = 1.5  # seconds; a chassis that also has an interface for a port takes it back after 0.5
@@ -103,7 +104,7 @@ def tls_files(controller: Process) -> list[str]:
 
 def southbound_of(remote: str, controller: Process) -> Database:
     """The Southbound at the remotes of ovn-controller, which can also name the ID of the cluster."""
-    remotes = [word for word in remote.replace(",", " ").split() if not word.startswith("cid:")]
+    remotes, _cluster_ids = split_remotes(remote)
     if not remotes or not all(word.startswith(("ssl:", "tcp:", "unix:")) for word in remotes):
         raise Problem(f"external_ids:ovn-remote of Open vSwitch is not a server: {remote!r}")
     return Database(

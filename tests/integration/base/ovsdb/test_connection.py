@@ -194,7 +194,7 @@ def test_no_route(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_malformed_remote(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(_client, "Connection", None)  # nothing is contacted
-    for remote in ("127.0.0.1:6641", "tcp:127.0.0.1", "ssl:2001:db8::1:6641", "unix:nb.sock"):
+    for remote in ("127.0.0.1:6641", "tcp:127.0.0.1:0", "ssl:2001:db8::1:6641", "punix:/nb.sock"):
         fails({"remotes": [remote]}, "invalid_value", "remotes", repr(remote))
     fails({"remotes": []}, "invalid_value", "remotes")
 

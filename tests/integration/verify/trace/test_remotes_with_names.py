@@ -55,6 +55,15 @@ def test_trace_in_a_sandbox(options: dict[str, Any]) -> None:
     assert run_module("trace_info", {**options, "with": change, "executable": None})["verdict"] == "delivered"
 
 
+def test_programs_get_the_remotes_without_spaces(options: dict[str, Any]) -> None:
+    for name in ("remotes", "nb_remotes"):
+        options = {**options, name: f" {options[name][0].replace('localhost', '127.0.0.2')} ,"}
+    assert run_module("trace_info", {**options, "nb_remotes": []})["verdict"] == "delivered"
+    change = {"logical_switches": [{"name": "db"}]}
+    assert run_module("trace_info", {**options, "with": change, "executable": None})["verdict"] == "delivered"
+    assert run_module("path_info", {**options, "without_quorum": True})
+
+
 def test_members_are_polled(options: dict[str, Any]) -> None:
     result = run_module("path_info", {**options, "without_quorum": True})
     assert "no_quorum" not in [fault["code"] for fault in result["faults"]]

@@ -16,6 +16,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base import errors
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import connection
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import PATIENCE, Client, Select
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.remotes import parse_remotes
 from ansible_collections.northbound.ovn.tests.support.fakes.scripted_server import (
     DATABASE,
     ScriptedServer,
@@ -378,10 +379,49 @@ def test_invalid_text_is_not_sent(text: str) -> None:
         assert client(peer.remote).select(NAMES._replace(where=(("name", "==", "\\u0000 \U0001f600"),)))[0] == ROWS
 
 
-@pytest.mark.parametrize("remote", ["", "6641", "tcp:localhost", "tcp:::1:6641", "unix:nb.sock", "udp:127.0.0.1:1"])
-def test_malformed_remote(remote: str) -> None:
-    with pytest.raises(errors.InvalidValue, match="remotes"):
+CLUSTER = "87c89a2c-e694-4340-b958-c4b90e6f0529"
+
+
+@pytest.mark.parametrize(
+    ("remote", "reason"),
+    [
+        ("", "must name a server"),
+        (f"cid:{CLUSTER}", "must name a server"),
+        ("6641", "use unix:/PATH"),
+        ("unix:", "use unix:/PATH"),
+        ("udp:127.0.0.1:1", "use unix:/PATH"),
+        ("tcp:127.0.0.1:", "use unix:/PATH"),
+        ("unix:/nb.sock,127.0.0.1:6641", "'127.0.0.1:6641' is not valid"),
+        ("tcp:::1:6641", "brackets around an IPv6 address"),
+        ("tcp:127.0.0.1:1 tcp:127.0.0.1:2", "separate several remotes with commas"),
+        ("ptcp:6641", "the form on which a server listens"),
+        ("tcp:127.0.0.1:72177", "between 1 and 65535"),
+        ("tcp:127.1:6641", "neither an IP address nor a host name"),
+        ("tcp:[::g]:6641", "neither an IP address nor a host name"),
+        ("unix:/nb.sock,cid:87c8", "write the whole cluster ID"),
+        (f"unix:/nb.sock,cid:{CLUSTER},cid:9{CLUSTER[1:]}", "only one cluster ID"),
+    ],
+)
+def test_malformed_remote(remote: str, reason: str) -> None:
+    with pytest.raises(errors.InvalidValue, match=f"remotes: .*{reason}"):
         client(remote)
+
+
+@pytest.mark.parametrize(
+    ("entries", "servers", "cluster_id"),
+    [
+        (["tcp:a:1 ", " ssl:[::1]:2", ""], ["tcp:a:1", "ssl:[::1]:2"], ""),
+        (["tcp:a:1,\ttcp:b:2,\n"], ["tcp:a:1", "tcp:b:2"], ""),
+        (["tcp:a", "ssl:[fe80::1%eth-0.5]"], ["tcp:a:6640", "ssl:[fe80::1%eth-0.5]:6640"], ""),
+        (["unix:/a", "b c.sock", "unix:db.sock"], ["unix:/a,b c.sock", "unix:/run/ovs/db.sock"], ""),
+        ([f"cid:{CLUSTER.upper()}", "tcp:a:1"], ["tcp:a:1"], CLUSTER),
+    ],
+)
+def test_forms_of_remotes(
+    entries: list[str], servers: list[str], cluster_id: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("OVS_RUNDIR", "/run/ovs")
+    assert parse_remotes(entries) == (servers, cluster_id)
 
 
 def nested(depth: int) -> bytes:
