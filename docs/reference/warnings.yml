@@ -853,12 +853,9 @@
   note: These plugins run outside of tasks, so their warnings cannot be accepted.
   acceptable: false
   codes:
-    cluster_ips_published:
-      level: inform
-      meaning: Outside hosts can reach the cluster IPs of Services.
     input_not_supported:
       level: inform
-      meaning: A filter leaves out a part of its input.
+      meaning: A filter leaves out a part of its input that restricts no traffic.
     input_without_effect:
       level: inform
       meaning: A policy, Service or security group has no effect.
@@ -868,9 +865,6 @@
     inventory_host_problem:
       level: inform
       meaning: A row is ignored or renamed in an inventory.
-    service_can_take_address:
-      level: inform
-      meaning: A Service can take over any address of the site.
     stateless_rules_drop_replies:
       level: inform
       meaning: Stateless and stateful rules can drop each other's replies.

@@ -45,7 +45,6 @@
       switches: [rack]
       routers: [gate]
       gateway: {router: gate, port: gate-street}
-      cluster_ips_on_routers: false
       ranges: {cluster_ips: [10.96.0.0/16], external_ips: [192.0.2.64/27], egress_ips: [192.0.2.32/28]}
   tasks:
     - name: Apply the network

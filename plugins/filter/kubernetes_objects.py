@@ -15,8 +15,9 @@ description:
     and C(EndpointSlice), as well as C(EgressFirewall), C(EgressIP), C(EgressQoS) and C(EgressService) from
     OVN-Kubernetes.
   - Admin policies that select C(nodes) also need the C(Node) manifests.
-  - Fields without an equivalent in OVN are rejected. A warning names objects that select no workload, and objects of
-    unsupported kinds.
+  - The filter fails for fields without an equivalent in OVN, and for network policies of other kinds, such as those of
+    Cilium or Calico.
+  - A warning names objects that select no workload, and other objects of unsupported kinds, such as C(Deployment).
 author: The northbound.ovn authors (@northbound-ovn)
 positional: workloads, namespaces
 options:
@@ -51,7 +52,7 @@ options:
     elements: str
     default: []
   routers:
-    description: Logical routers that forward connections to the services, for clients on other networks.
+    description: Logical routers that forward connections to the external addresses and node ports of the services.
     type: list
     elements: str
     default: []
@@ -93,19 +94,20 @@ options:
     default: []
   ranges:
     description:
-      - Networks from which objects may use addresses. Without this option, the author of a manifest can take over any
-        address of the site.
-      - The keys are C(cluster_ips), C(external_ips) for external IPs and load balancer addresses, C(egress_ips), and
-        C(endpoints) for the addresses in EndpointSlices. Each key takes a list of networks. A missing key permits all
-        addresses, and an empty list permits none.
+      - Networks from which objects may use addresses. Each key takes a list of networks.
+      - C(external_ips) is required for the external IPs and load balancer addresses of Services, and C(egress_ips) is
+        required for EgressIPs.
+      - C(endpoints) limits the addresses in EndpointSlices. It is required if a Service with an external address or a
+        node port has backends that are not in O(workloads).
+      - C(cluster_ips) limits the cluster IPs. Without this key, a Service can have any cluster IP.
     type: dict
     default: {}
   cluster_ips_on_routers:
     description:
       - Whether O(routers) also forward connections to cluster IPs, so that every host with a route reaches them.
-      - With V(false), only the workloads of O(switches) can reach cluster IPs. If the option is not set, the filter
-        warns and assumes V(true).
+      - By default, only the workloads of O(switches) can reach cluster IPs.
     type: bool
+    default: false
 seealso:
   - module: northbound.ovn.topology
   - plugin: northbound.ovn.security_groups
@@ -136,7 +138,6 @@ EXAMPLES = r"""
     places:
       switches: [shop]
       routers: [edge]
-      cluster_ips_on_routers: false
       ranges: {cluster_ips: [10.96.0.0/16], external_ips: [192.0.2.64/27]}
     workloads:
       - {port: web-1, addresses: 10.1.0.11, namespace: shop, labels: {app: web}, ports: {http: 8080}}
@@ -170,7 +171,7 @@ def kubernetes_objects(
     outside: Sequence[str] = (),
     probes_from: Sequence[str] = (),
     ranges: Mapping[str, Sequence[str]] | None = None,
-    cluster_ips_on_routers: bool | None = None,
+    cluster_ips_on_routers: bool = False,
 ) -> dict[str, Any]:
     """The part of a document for manifests."""
     from ansible.utils.display import Display
@@ -180,11 +181,10 @@ def kubernetes_objects(
     from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.ranges import Ranges
 
     try:
-        published = cluster_ips_on_routers
         expect(
-            published is None or isinstance(published, bool),
+            isinstance(cluster_ips_on_routers, bool),
             "cluster_ips_on_routers",
-            f"{published!r} must be true or false",
+            f"{cluster_ips_on_routers!r} must be true or false",
         )
         places = UsableSite(
             switches=listed(switches),
@@ -193,7 +193,7 @@ def kubernetes_objects(
             probes=listed(health_checks),
             domain=domain,
             outside=listed(outside),
-            cluster_ips_on_routers=published,
+            cluster_ips_on_routers=cluster_ips_on_routers,
             ranges=Ranges.of(ranges or {}),
         )
         translation = translate(

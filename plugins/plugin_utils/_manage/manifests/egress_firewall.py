@@ -55,7 +55,9 @@ def add(
     cluster_ips = {}
     for version in (4, 6):
         cluster_ips[version] = list(map(str, sorted(address for address in fronts if address.version == version)))
+    first_of: dict[str, Manifest] = {}  # by namespace
     for firewall in firewalls:
+        first = first_of.setdefault(firewall.namespace, firewall)
         selected = cluster.whole(firewall.namespace)
         if not selected.workloads:
             notices.add("input_without_effect", "select no workload", firewall.title)
@@ -70,6 +72,12 @@ def add(
             {**text.rule(_DIRECTION, group, [any_of(inside)]), "priority": _FIRST + 1},
         ]
         with refusals.of(firewall):
+            expect(
+                firewall is first,
+                firewall.title,
+                f"the namespace already has the {first.title}, and their rules have no order",
+                "merge the two",
+            )
             acls = [*_acls(firewall, group, notices)]
         if firewall.title in refusals.found:
             acls = [{**text.rule(_DIRECTION, group, ["ip"], "drop"), "priority": _FIRST}]

@@ -20,6 +20,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
     text,
 )
 
+from .foreign_policies import is_network_policy, key_with_policies
 from .manifest import Manifest
 from .refusals import Refusals
 
@@ -39,6 +40,24 @@ _VERSIONS = {
     "Service": ("v1",),
 }
 _NAMESPACED = ("EgressFirewall", "EgressQoS", "EgressService", "EndpointSlice", "NetworkPolicy", "Service")
+_METADATA = (
+    "annotations",
+    "clusterName",
+    "creationTimestamp",
+    "deletionGracePeriodSeconds",
+    "deletionTimestamp",
+    "finalizers",
+    "generateName",
+    "generation",
+    "labels",
+    "managedFields",
+    "name",
+    "namespace",
+    "ownerReferences",
+    "resourceVersion",
+    "selfLink",
+    "uid",
+)
 _SIMILAR = 0.85  # NetworkPolicies is this close to a known kind; Endpoints and EgressNetworkPolicy are not
 _MOST = 20000  # objects in one call
 
@@ -49,12 +68,14 @@ def manifests(given: Any, notices: Notices, refusals: Refusals) -> dict[str, lis
     expect(not isinstance(given, str), "manifests", "are text", "parse them with from_yaml_all")
     by_kind: dict[str, list[Manifest]] = {kind: [] for kind in _VERSIONS}
     titles: dict[str, Manifest] = {}
-    number = 0
+    has_documents = False
+    has_objects = False
     for place, content in _each(given, "manifests"):
-        number += 1
+        has_documents = True
         if "kind" not in content and "spec" not in content:
-            notices.unknown("document without kind")
+            _skip(content, "document without kind", place, notices, refusals)
             continue
+        has_objects = True
         kind = content.get("kind")
         version = content.get("apiVersion")
         if not isinstance(kind, str):
@@ -63,7 +84,7 @@ def manifests(given: Any, notices: Notices, refusals: Refusals) -> dict[str, lis
             )
         kind = str(kind)
         if not _is_known(kind, version, place):
-            notices.unknown(kind if version is None else f"{kind} of {version}")
+            _skip(content, kind if version is None else f"{kind} of {version}", place, notices, refusals)
             continue
         manifest = _manifest(content, place, refusals)
         expect(
@@ -82,9 +103,35 @@ def manifests(given: Any, notices: Notices, refusals: Refusals) -> dict[str, lis
                 )
         if other is manifest:
             by_kind[kind].append(manifest)
-    if not number:
+    if not has_documents:
         notices.add("input_without_effect", "nothing is applied", "the manifests contain no objects")
+    elif not has_objects:  # such as the whole result of a task
+        raise InvalidPolicy(
+            "contain no object with a kind",
+            option="manifests",
+            remedy="pass the Kubernetes objects themselves, or write [] to remove all objects",
+        )
     return {kind: sorted(of_kind, key=_created) for kind, of_kind in by_kind.items()}
+
+
+def _skip(content: Mapping[Any, Any], what: str, place: str, notices: Notices, refusals: Refusals) -> None:
+    """Leave out a document that the filter does not support, unless its workloads would then be open."""
+    if refusals.strict:  # a controller only reads the supported kinds
+        expect(
+            not is_network_policy(content),
+            place,
+            f"{what} is not supported, and skipping it would allow the traffic that it restricts",
+            "correct its kind or apiVersion, write it as a NetworkPolicy of networking.k8s.io/v1, "
+            "or remove it from the input",
+        )
+        key = key_with_policies(content)
+        expect(
+            key is None,
+            f"{place}.{key}",
+            f"contains network policies, but the filter does not read a {what}",
+            "pass the objects of this list",
+        )
+    notices.unknown(what)
 
 
 def _created(manifest: Manifest) -> str:
@@ -95,11 +142,13 @@ def _each(given: Any, place: str) -> Iterator[tuple[str, Mapping[Any, Any]]]:
     """Return all objects with their places, also those in lists of Kubernetes."""
     if isinstance(given, Mapping):
         kind = str(given.get("kind", ""))
-        if not (kind.endswith("List") and "items" in given):
+        if kind == "List" or (kind.endswith("List") and kind.removesuffix("List") in _VERSIONS):
+            known(given, ("apiVersion", "kind", "metadata", "items"), place)
+        elif not (kind.endswith("List") and "items" in given):
             yield place, given
             return
         defaults = {"kind": kind[: -len("List")], "apiVersion": given.get("apiVersion")} if kind != "List" else {}
-        for where, item in _each(given["items"] or [], f"{place}.items"):
+        for where, item in _each(given.get("items") or [], f"{place}.items"):
             yield where, {**defaults, **item}
     else:
         try:
@@ -166,4 +215,5 @@ def _manifest(content: Mapping[str, Any], place: str, refusals: Refusals) -> Man
             parts = ["spec", "status"]
             manifest = manifest._replace(spec=mapping(content.get("spec") or {}, f"{place}.spec"))
         known(content, ("apiVersion", "kind", "metadata", *parts), f"{place} ({kind} {name})")
+        known(metadata, _METADATA, f"{manifest.title}: metadata")
     return manifest

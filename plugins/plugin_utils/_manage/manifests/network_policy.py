@@ -79,13 +79,19 @@ def _add(policy: Manifest, cluster: Cluster, groups: PolicyGroups, notices: Noti
     for direction in (INGRESS, EGRESS):
         applies = direction in directions and bool(selected.workloads)
         rules = PolicyRules(cluster, groups if applies else groups.unused, direction, policy.namespace, selected)
-        for number, rule in enumerate(listed(spec.get(direction.key))):
+        for number, rule in enumerate(_entries(spec, direction.key, policy.place)):
             of_rule = rules.acls({} if rule is None else rule, f"{policy.place}.{direction.key}[{number}]")
             if applies:  # the other rules are only checked
                 acls += of_rule
     for group, acl in acls:
         groups.add(group, acl, policy.title)
     return Isolated(policy.title, selected, directions)
+
+
+def _entries(content: Mapping[str, Any], key: str, place: str) -> list[Any]:
+    """Return the entries of a list. An empty dictionary looks like no entry, but as an entry it matches everything."""
+    expect(content.get(key) != {}, f"{place}.{key}", "must be a list, but is {}", "write its entries as a list")
+    return listed(content.get(key))
 
 
 def _closed(policy: Manifest, cluster: Cluster) -> Isolated:
@@ -195,9 +201,9 @@ class PolicyRules:
         rule = fields(given, (self._direction.peers, "ports"), place)
         blocks: list[str] = []
         peers: Optional[list[Selection]] = None
-        if rule.get(self._direction.peers):
-            blocks, peers = self._peers(listed(rule[self._direction.peers]), f"{place}.{self._direction.peers}")
-        numbers, names = _ports(listed(rule.get("ports")), f"{place}.ports")
+        if given_peers := _entries(rule, self._direction.peers, place):
+            blocks, peers = self._peers(given_peers, f"{place}.{self._direction.peers}")
+        numbers, names = _ports(_entries(rule, "ports", place), f"{place}.ports")
         group = self._groups.name(self._selected)
         matches = []
         others = "" if peers is None else self._others([self._groups.name(peer) for peer in peers], blocks)

@@ -19,7 +19,7 @@ class UsableSite(NamedTuple):
     :param nodes: the addresses for node ports.
     :param probes: the source addresses of health checks, with their networks. Without them, backends are not checked.
     :param outside: the switches between the routers and their clients outside.
-    :param cluster_ips_on_routers: `None` is like `True`, with a notice.
+    :param cluster_ips_on_routers: whether the routers also forward connections to cluster IPs.
     :param node_switches: the switch of each node, if the workloads are the pods of the cluster. Then only
         EndpointSlices name backends, a Service without backends rejects connections, and the DNS server of the cluster
         answers for headless Services.
@@ -32,7 +32,7 @@ class UsableSite(NamedTuple):
     probes: Sequence[str] = ()
     domain: str = "cluster.local"
     outside: Sequence[str] = ()
-    cluster_ips_on_routers: Optional[bool] = None
+    cluster_ips_on_routers: bool = False
     ranges: Ranges = Ranges({})
     node_switches: Optional[Mapping[str, str]] = None
     aliases: Mapping[Any, Any] = {}

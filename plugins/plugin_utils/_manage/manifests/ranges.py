@@ -4,7 +4,7 @@
 
 """The networks in which the addresses of objects must be.
 
-Without them, a Service can take any address of the site. Pure.
+Without them, the author of a manifest could take any address of the physical network. Pure.
 """
 
 from __future__ import annotations
@@ -20,9 +20,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import 
     network,
 )
 
+_EXTERNAL = ("external_ips", "egress_ips")  # routers answer for these addresses
+
 
 class Ranges(NamedTuple):
-    """The permitted networks for each use. A missing use permits all addresses."""
+    """The permitted networks for each use. A missing use permits all addresses, unless they are external."""
 
     networks: Mapping[str, Sequence[Any]]
 
@@ -39,6 +41,13 @@ class Ranges(NamedTuple):
         """Return an address of an object, if it is permitted."""
         ip = address(given, place)
         permitted = self.networks.get(use)
+        if permitted is None and use in _EXTERNAL:
+            example = {use: [f"{ip}/{ip.max_prefixlen}"]}
+            raise InvalidPolicy(
+                f"{ip} is an external address, but ranges.{use} is not set",
+                option=place,
+                remedy=f"list the networks that manifests may use, as in ranges={example}",
+            )
         if permitted is not None and not any(ip in cidr for cidr in permitted):
             ranges = ", ".join(map(str, permitted)) or "none"
             raise InvalidPolicy(f"{ip} is not in the permitted ranges for {use} ({ranges})", option=place)

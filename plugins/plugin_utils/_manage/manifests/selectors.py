@@ -148,7 +148,7 @@ class Cluster:
             text(name, "namespaces"): labels(content or {}, f"namespaces.{name}")
             for name, content in mapping(namespaces, "namespaces").items()
         }
-        self._labels = {name: {_NAME: name, **given.get(name, {})} for name in {**self._of, **given}}
+        self._labels = {name: {**given.get(name, {}), _NAME: name} for name in {**self._of, **given}}
         self._spaces: _Index[str] = _Index()
         for name, namespace_labels in self._labels.items():
             self._spaces.add(name, namespace_labels)

@@ -12,6 +12,7 @@ rows, since its pods may be in Kubernetes.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 from typing import Any, NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
@@ -25,11 +26,7 @@ from .places import UsableSite
 from .selectors import Cluster, LabeledPort
 from .service import Front, Service
 
-_UNCHECKED = "can take over any address of the site, since ranges.external_ips is not set"
-_PUBLISHED = (
-    "have cluster IPs that hosts outside reach through the routers; set cluster_ips_on_routers to false, "
-    "or to true if that is intended"
-)
+_UNAVAILABLE = "have only cluster IPs, which need the option switches or cluster_ips_on_routers"
 
 
 class KnownService(NamedTuple):
@@ -152,6 +149,8 @@ class Services:
             "needs the option switches or routers, which names where the service is available",
         )
         fronts = service.fronts()
+        if not self._own_pods:  # in a cluster, the API server and the controller have checked this
+            self._check_exposure(manifest, service, fronts)
         acls = self._source_range_acls(manifest, service)
         vips = self._unclaimed(manifest, fronts)
         balancers: list[Row] = []
@@ -164,10 +163,28 @@ class Services:
         self.acls += acls
         backends = [end.workload for end in service.endpoints]
         self.known.append(KnownService(manifest.title, service.cluster_ips, service.balanced, backends))
-        if service.external and "external_ips" not in places.ranges.networks:
-            self._notices.add("service_can_take_address", _UNCHECKED, manifest.title)
-        if service.cluster_ips and places.routers and places.cluster_ips_on_routers is None:
-            self._notices.add("cluster_ips_published", _PUBLISHED, manifest.title)
+        if fronts and not balancers:
+            self._notices.add("input_without_effect", _UNAVAILABLE, manifest.title)
+
+    def _check_exposure(self, manifest: Manifest, service: Service, fronts: Mapping[str, Sequence[Front]]) -> None:
+        """Refuse a Service that would give external clients more than its manifest and the options ask for."""
+        if all(front.internal for front in chain.from_iterable(fronts.values())):
+            return
+        expect(
+            manifest.spec.get("type") == "LoadBalancer" or not source_ranges.ranges(manifest),
+            f"{manifest.place}.loadBalancerSourceRanges",
+            "restricts only the addresses of a load balancer, so all clients would reach this Service",
+            "use type: LoadBalancer with loadBalancerIP, or remove the source ranges",
+        )
+        if "endpoints" in self._places.ranges.networks:
+            return
+        for end in service.endpoints:
+            expect(
+                bool(end.workload.port),
+                manifest.title,
+                f"would publish {end.ip}, which is not the address of a workload",
+                "add its network to ranges.endpoints",
+            )
 
     def _source_range_acls(self, manifest: Manifest, service: Service) -> list[Row]:
         allowed = source_ranges.ranges(manifest)
@@ -225,7 +242,7 @@ class Services:
     def _parts(self, service: Service, fronts: Sequence[Front]) -> Iterator[_Part]:
         """Divide virtual addresses by where they are available."""
         places = self._places
-        published = places.cluster_ips_on_routers is not False
+        published = places.cluster_ips_on_routers
         if not service.local and (published or not places.routers):
             yield _Part("", _vips(fronts), places.switches, places.routers)
             return

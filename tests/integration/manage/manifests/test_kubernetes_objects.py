@@ -35,6 +35,7 @@ from ansible_collections.northbound.ovn.tests.support.traffic.frames import pack
 
 EXAMPLE = ROOT / "examples/kubernetes-objects"
 PROVIDER = {"source": "192.0.2.1", "source_mac": "02:00:00:00:99:01"}
+RANGES = {"external_ips": ["192.0.2.64/27"]}
 WORKLOADS = [
     {"port": "rack-web-1", "addresses": "10.6.0.11", "labels": {"app": "web"}, "ports": {"dns": 5353}},
     {"port": "rack-web-2", "addresses": "10.6.0.12", "labels": {"app": "web"}},
@@ -256,7 +257,7 @@ def test_source_ranges_and_marks(fabric: Fabric) -> None:
     workloads = [{"port": "rack-web-2", "addresses": "10.6.0.12", "labels": {"app": "two"}}]
     for manifests in ([service, qos], []):
         document = kubernetes_objects(
-            manifests, workloads, prefix="few", switches=["rack"], routers=["gate"], outside=["street"]
+            manifests, workloads, prefix="few", switches=["rack"], routers=["gate"], outside=["street"], ranges=RANGES
         )
         run_module("topology", {"remotes": fabric.site.nb.remotes, "document": document, "owner": "few", "prune": True})
         fabric.site.settle("hv")
@@ -289,7 +290,12 @@ def test_egress_service(fabric: Fabric) -> None:
     workloads = [{"port": "rack-db-1", "addresses": "10.6.0.21", "labels": {"app": "db"}}]
     for given, source in ((manifests, "192.0.2.81"), ([], "10.6.0.21")):
         document = kubernetes_objects(
-            given, workloads, prefix="out", routers=["gate"], gateway={"router": "gate", "port": "gate-street"}
+            given,
+            workloads,
+            prefix="out",
+            routers=["gate"],
+            gateway={"router": "gate", "port": "gate-street"},
+            ranges=RANGES,
         )
         run_module("topology", {"remotes": fabric.site.nb.remotes, "document": document, "owner": "out", "prune": True})
         fabric.site.settle("hv")
@@ -357,6 +363,7 @@ def test_cluster_ips_stay_inside(fabric: Fabric, apply: Callable[..., None]) -> 
                 switches=["rack"],
                 routers=["gate"],
                 cluster_ips_on_routers=published,
+                ranges=RANGES,
             )
         )
         arrived = {("rack-web-1", "192.0.2.1 > 10.6.0.11:80")}

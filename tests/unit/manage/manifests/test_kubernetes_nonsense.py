@@ -14,6 +14,7 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.objects import Translation, translate
 from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.places import UsableSite
+from ansible_collections.northbound.ovn.plugins.plugin_utils._manage.manifests.ranges import Ranges
 
 MANIFESTS = """
 apiVersion: v1
@@ -164,7 +165,8 @@ WORKLOADS = [
     {"port": "a", "namespace": "shop", "labels": {"app": "web"}, "ports": {"http": 8080}, "addresses": ["10.1.0.1"]},
     {"port": "b", "namespace": "shop", "labels": {"app": "db"}, "addresses": ["10.1.0.2"]},
 ]
-PLACES = UsableSite(["switch"], ["router"], ["192.0.2.9"], ["10.1.0.5/24"], "cluster.local", ["street"])
+RANGES = Ranges.of({"external_ips": "192.0.2.0/24", "egress_ips": "192.0.2.0/24", "endpoints": "10.0.0.0/8"})
+PLACES = UsableSite(["switch"], ["router"], ["192.0.2.9"], ["10.1.0.5/24"], "cluster.local", ["street"], ranges=RANGES)
 MISSING = object()
 
 

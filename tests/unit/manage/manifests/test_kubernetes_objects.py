@@ -35,7 +35,13 @@ WORKLOADS = [
     {"port": "web-3", "namespace": "test", "labels": {"app": "web"}, "ports": {"http": 80}, "addresses": ["10.2.0.11"]},
     {"port": "bare", "namespace": "lab"},
 ]
-OPTIONS: dict[str, Any] = {"switches": ["shop"], "gateway": {"router": "edge", "port": "edge-public"}}
+EXTERNAL = ["192.0.2.0/24", "2001:db8::/64"]
+OPTIONS: dict[str, Any] = {
+    "switches": ["shop"],
+    "gateway": {"router": "edge", "port": "edge-public"},
+    "ranges": {"external_ips": EXTERNAL, "egress_ips": EXTERNAL},
+}
+DENY = "{type: Deny, to: {cidrSelector: 0.0.0.0/0}}"
 
 
 def service(spec: str, **more: Any) -> dict[str, Any]:
@@ -554,6 +560,28 @@ def test_output_of_kubectl() -> None:
             {},
             "spec.egress[0].ports[0]: needs port",
         ),
+        (
+            [firewall(DENY), {**firewall(DENY), "metadata": {"name": "more", "namespace": "shop"}}],
+            {},
+            "EgressFirewall shop/more: the namespace already has the EgressFirewall shop/default",
+        ),
+        (
+            service("{externalIPs: [192.0.2.1], loadBalancerSourceRanges: [10.0.0.0/8], ports: [{port: 80}]}"),
+            {},
+            "spec.loadBalancerSourceRanges: restricts only the addresses of a load balancer",
+        ),
+        (service("{externalIPs: [192.0.2.1]}"), {"ranges": {}}, "192.0.2.1 is an external address, but ranges.exter"),
+        (
+            service("{type: LoadBalancer, loadBalancerIP: '2001:db8::1'}"),
+            {"ranges": {"external_ips": None}},
+            "as in ranges={'external_ips': ['2001:db8::1/128']}",
+        ),
+        (
+            service("{type: LoadBalancer}", status={"loadBalancer": {"ingress": [{"ip": "192.0.2.3"}]}}),
+            {"ranges": None},
+            "ranges.external_ips is not set",
+        ),
+        (egress("all", "192.0.2.1"), {"ranges": {"external_ips": EXTERNAL}}, "ranges.egress_ips is not set"),
         (egress("all", "192.0.2.1"), {}, "EgressIP all: spec: selects the workload bare, which needs addresses"),
         (egress("all"), {}, "EgressIP all: spec.egressIPs: must have at least one address"),
         (

@@ -189,14 +189,86 @@ def test_local_service() -> None:
     }
 
 
-def test_unsafe_defaults_are_noticed() -> None:
-    assert translated(*GOOD).notices == []
-    unchecked, published = translated(*GOOD, places=UsableSite(["n1"], ["edge"])).notices
-    assert (
-        unchecked.text
-        == "can take over any address of the site, since ranges.external_ips is not set: Service default/old."
-    )
-    assert "set cluster_ips_on_routers to false" in published.text
+@pytest.mark.parametrize(
+    ("options", "published"),
+    [({}, ["192.0.2.65:53"]), ({"cluster_ips_on_routers": True}, ["10.96.0.1:53", "192.0.2.65:53"])],
+)
+def test_cluster_ips_are_published_only_on_request(options: dict[str, Any], published: list[str]) -> None:
+    document = kubernetes_objects(GOOD[:2], WORKLOADS, switches=["n1"], routers=["edge"], ranges=RANGES, **options)
+    (row,) = [row for row in document["load_balancers"] if row["routers"]]
+    assert [*row["vips"]] == ["*", *published]
+
+
+def test_service_that_is_available_nowhere() -> None:
+    internal = made("Service", "{clusterIP: 10.96.0.1, selector: {app: web}, ports: [{port: 80}]}")
+    (notice,) = translated(internal, places=UsableSite(routers=["edge"])).notices
+    assert "need the option switches or cluster_ips_on_routers" in notice.text
+
+
+def test_published_backends_must_be_workloads_or_in_the_ranges() -> None:
+    foreign = made("EndpointSlice", "{ports: [{port: 53, protocol: UDP}], endpoints: [{addresses: [10.1.0.99]}]}")
+    options: dict[str, Any] = {"switches": ["n1"], "ranges": {"external_ips": RANGES["external_ips"]}}
+    assert kubernetes_objects(GOOD[:2], WORKLOADS, **options)["load_balancers"]
+    assert kubernetes_objects([GOOD[0], foreign], WORKLOADS, switches=["n1"], ranges=RANGES)["load_balancers"]
+    with pytest.raises(AnsibleFilterError, match=r"would publish 10\.1\.0\.99.*ranges\.endpoints"):
+        kubernetes_objects([GOOD[0], foreign], WORKLOADS, **options)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "{apiVersion: cilium.io/v2, kind: CiliumNetworkPolicy}",
+        "{apiVersion: cilium.io/v2, kind: CiliumClusterwideNetworkPolicyList, items: [{metadata: {name: a}}]}",
+        "{apiVersion: cilium.io/v2, kind: CiliumEgressGatewayPolicy}",
+        "{apiVersion: projectcalico.org/v3, kind: NetworkPolicy}",
+        "{kind: List, items: [{kind: GlobalNetworkPolicy}]}",
+        "{apiVersion: crd.antrea.io/v1beta1, kind: ClusterNetworkPolicy}",
+        "{apiVersion: k8s.cni.cncf.io/v1beta1, kind: MultiNetworkPolicy}",
+        "{apiVersion: network.openshift.io/v1, kind: EgressNetworkPolicy}",
+        "{apiVersion: security.istio.io/v1, kind: AuthorizationPolicy}",
+        "{apiVersion: kubeovn.io/v1, kind: SecurityGroup}",
+        "{apiVersion: networking.k8s.com/v1, kind: NetworkPolicy}",
+        "{apiVersion: networking.k8s.io/v1, kind: AdminNetworkPolicy}",
+        "{apiVersion: k8s.ovn.io/v1, kind: EgressFirewall}",
+        "{apiVersion: v1, kind: NetworkPolcy}",
+        "{apiVersion: networking.k8s.io/v1, kind: Policy}",
+        "{apiVersion: example.org/v1, kind: TrafficPolicy, spec: {egress: []}}",
+        "{kind: Isolation, spec: {podSelector: {}, policyTypes: [Ingress]}}",
+    ],
+)
+def test_unsupported_policy_is_refused(text: str) -> None:
+    with pytest.raises(AnsibleFilterError, match="skipping it would allow the traffic"):
+        kubernetes_objects(yaml.safe_load(text), WORKLOADS)
+    assert translated(yaml.safe_load(text), *GOOD).document == translated(*GOOD).document, "a controller continues"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "{apiVersion: apps/v1, kind: Deployment, spec: {selector: {}}}",
+        "{apiVersion: v1, kind: ConfigMap, data: {kind: NetworkPolicy}}",
+        "{apiVersion: policy/v1, kind: PodDisruptionBudget}",
+        "{apiVersion: policy/v1beta1, kind: PodSecurityPolicy, spec: {hostNetwork: false}}",
+        "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy}",
+        "{apiVersion: kyverno.io/v1, kind: ClusterPolicy, spec: {rules: []}}",
+        "{apiVersion: networking.k8s.io/v1, kind: Ingress}",
+        "{apiVersion: gateway.networking.k8s.io/v1, kind: BackendTLSPolicy}",
+        "{apiVersion: nmstate.io/v1, kind: NodeNetworkConfigurationPolicy}",
+        "{apiVersion: k8s.cni.cncf.io/v1, kind: NetworkAttachmentDefinition}",
+        "{apiVersion: jaegertracing.io/v1, kind: Jaeger, spec: {ingress: {enabled: true}}}",
+        "{apiVersion: serving.knative.dev/v1, kind: Service}",
+        "{apiVersion: cilium.io/v2, kind: CiliumNetworkPolicyList, items: []}",
+        "{kind: Role, rules: [{resources: [networkpolicies]}]}",
+    ],
+)
+def test_other_objects_are_skipped(text: str) -> None:
+    assert kubernetes_objects(yaml.safe_load(text), WORKLOADS) == {"port_groups": []}
+
+
+def test_namespace_cannot_have_the_name_label_of_another() -> None:
+    namespace = {"kind": "Namespace", "metadata": {"name": "default", "labels": {"kubernetes.io/metadata.name": "x"}}}
+    policy = made("NetworkPolicy", "{podSelector: {}}")
+    assert kubernetes_objects([namespace, policy], WORKLOADS) == kubernetes_objects(policy, WORKLOADS)
 
 
 @pytest.mark.parametrize(

@@ -114,11 +114,6 @@ items:
   status: {phase: Active}
 - {apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}}
 ---
-apiVersion: projectcalico.org/v3
-kind: NetworkPolicy
-metadata: {name: deny, namespace: shop}
-spec: {selector: all(), types: [Ingress]}
----
 kind: Kustomization
 resources: [policy.yml]
 ---
@@ -143,7 +138,7 @@ def test_manifests_of_a_repository() -> None:
     assert any("ip4.src == $" in acl["match"] for row in found["port_groups"] for acl in row.get("acls", []))
     assert [notice.text.removesuffix(".") for notice in notices] == [
         "not applied, since the filter does not support them: "
-        "1 Deployment of apps/v1, 1 Kustomization, 1 NetworkPolicy of projectcalico.org/v3, 1 document without kind",
+        "1 Deployment of apps/v1, 1 Kustomization, 1 document without kind",
         "select no workload: Service default/kubernetes, Service default/mail, NetworkPolicy shop/lost",
         "have no address yet, which kubectl get -o yaml would show: Service shop/web",
     ]
@@ -199,6 +194,16 @@ def test_types_of_a_policy() -> None:
             manifest("{policyTypes: [ingress]}"),
             "NetworkPolicy shop/only-web: spec.policyTypes: 'ingress' must be Ingress or Egress",
         ),
+        (manifest("{ingress: {}}"), "spec.ingress: must be a list, but is {}"),
+        (manifest("{egress: {}}"), "spec.egress: must be a list, but is {}"),
+        (manifest("{ingress: [{from: {}}]}"), "spec.ingress[0].from: must be a list, but is {}"),
+        (manifest("{ingress: [{ports: {}}]}"), "spec.ingress[0].ports: must be a list, but is {}"),
+        (manifest("{ingress: [{from: ''}]}"), "spec.ingress[0].from[0]: must be a dictionary, but is ''"),
+        ({**manifest(), "metadata": {"name": "a", "namspace": "shop"}}, "metadata: namspace is not one of"),
+        ({"kind": "List", "item": [manifest()]}, "manifests: item is not one of apiVersion, items"),
+        ({"kind": "Template", "objects": [manifest()]}, "manifests.objects: contains network policies"),
+        ({"changed": False, "resources": [manifest()]}, "manifests.resources: contains network policies"),
+        ({"rc": 0, "stdout": "kind: List"}, "manifests: contain no object with a kind"),
         (manifest("{ingress: ['']}"), "spec.ingress[0]: must be a dictionary, but is ''"),
         (manifest("{ingress: [{from: [{ipBlock: {}}]}]}"), "spec.ingress[0].from[0].ipBlock: needs cidr"),
         (
