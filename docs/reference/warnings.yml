@@ -23,9 +23,6 @@
     chassis_missing:
       level: inform
       meaning: A row or a network names a chassis that the Southbound does not have.
-    dependent_row_removed:
-      level: inform
-      meaning: A row is removed together with the port that it needs.
     dynamic_address_missing:
       level: inform
       meaning: OVN has not assigned an address to a port.
@@ -34,43 +31,28 @@
       meaning: Another port has a dynamic address or VLAN that the document lists.
     existing_row_invalid:
       level: inform
-      meaning: An existing row has a value that a new row could not have.
+      meaning: An existing row has a value or a spelling that a new row could not have.
     floating_ip_is_router_address:
       level: inform
       meaning: A floating IP is an address of the router itself.
-    health_check_source_taken:
-      level: inform
-      meaning: A port has the source address of health checks.
-    load_balancer_with_several_gateways:
-      level: inform
-      meaning: This OVN release cannot balance load on a router with several gateway ports.
-    multicast_querier_without_source:
-      level: inform
-      meaning: A switch sends no multicast queries, because it has no source addresses.
-    name_has_spaces:
-      level: inform
-      meaning: A new name begins or ends with a space.
-    name_is_number:
-      level: inform
-      meaning: YAML may have converted a new name to a number.
+    misspelled_key:
+      level: stop
+      meaning: An unknown key is one typo away from a known key, or is a DHCP option, with which OVN answers no requests.
     name_not_canonical:
       level: inform
-      meaning: A new name has a form that other tools or matches may not accept.
+      meaning: A new name has surrounding spaces, is a number that YAML may have converted, or has a form that matches do not accept.
     name_or_vip_taken:
-      level: inform
-      meaning: Two rows of one switch or router have the same DNS name or virtual address.
+      level: stop
+      meaning: Two rows of one switch or router have the same DNS name or virtual address, with different targets.
     named_row_missing:
       level: inform
-      meaning: A value names a row that does not exist.
+      meaning: A value names a row or a template variable that does not exist.
     nat_translates_all_ports:
       level: stop
       meaning: A DNAT rule with a port range forwards all ports.
     network_function_ignored:
-      level: inform
+      level: stop
       meaning: An ACL needs another action for its network function.
-    next_hops_unused:
-      level: inform
-      meaning: A routing policy uses only some of its next hops.
     option_without_effect:
       level: inform
       meaning: An option has no effect together with the other values.
@@ -80,9 +62,6 @@
     port_group_lost:
       level: inform
       meaning: The Southbound lacks members of a port group, so its ACLs have no effect. The `health` playbook reports this too.
-    port_without_binding:
-      level: inform
-      meaning: OVN ignores a port.
     removed_row_in_use:
       level: inform
       meaning: A rule still names a removed or renamed address set, port group or meter.
@@ -90,9 +69,6 @@
     route_repeated:
       level: inform
       meaning: ovn-northd writes an existing route twice.
-    router_port_without_addresses:
-      level: inform
-      meaning: A switch sends no packets to its router.
     routes_not_learned:
       level: inform
       meaning: This OVN release cannot learn routes under role-based access control.
@@ -101,42 +77,36 @@
       meaning: Check mode assumes that an earlier task creates a missing row.
     row_without_flows:
       level: inform
-      meaning: OVN ignores a route, a routing policy or a NAT rule.
+      meaning: OVN ignores a port, a route, a routing policy or a NAT rule.
     several_source_nat_rules:
-      level: inform
+      level: stop
       meaning: Several NAT rules translate the source address of one host.
     similar_row:
       level: stop
       meaning: A task adds a row beside one that it was probably meant to replace.
-    spelling_ignored:
-      level: inform
-      meaning: The database has a value in a spelling that OVN does not read.
     spoofing_possible:
       level: inform
       meaning: Hosts in a physical network can use addresses that ACLs trust.
     stateful_acl_stops_evpn:
       level: inform
       meaning: With this OVN release, a stateful ACL stops the packets to an EVPN fabric.
-    template_variable_missing:
-      level: inform
-      meaning: No chassis has a template variable of a load balancer.
     template_variables_removed:
       level: inform
       meaning: ovn-controller crashes if removed template variables return.
     tunnel_key_taken:
-      level: inform
+      level: stop
       meaning: Two rows request the same tunnel key.
     unknown_key:
       level: inform
-      meaning: OVN does not know a key.
+      meaning: A key is unknown. It may belong to a newer OVN release or to another program.
     value_missing:
       level: inform
       meaning: A row lacks a value that it needs in order to work.
     value_needs_other_release:
       level: inform
-      meaning: This OVN release ignores a key or value.
+      meaning: This OVN release ignores a key, a value or a combination of values.
     vip_ignored:
-      level: inform
+      level: stop
       meaning: A virtual address does not fit the load balancer's `template` option.
 - title: Match expressions
   codes:
@@ -192,10 +162,7 @@
       meaning: A port's address is outside the subnet of its DHCP options.
     address_outside_subnet:
       level: inform
-      meaning: A port's address is outside the subnets of its routers.
-    address_with_two_uses:
-      level: inform
-      meaning: A floating IP is also another floating IP or a virtual address.
+      meaning: A port's address, or the range of dynamic addresses, is outside the subnets of the switch's routers.
     dhcp_router_missing:
       level: inform
       meaning: No port has the gateway address that DHCP offers.
@@ -203,13 +170,10 @@
       level: inform
       meaning: DHCP offers a gateway outside its subnet.
     duplicate_address:
-      level: inform
-      meaning: Two ports of a switch have the same MAC or IP address.
-    external_address_taken:
-      level: inform
-      meaning: An external address has two users.
+      level: stop
+      meaning: An IP or MAC address has two users, such as ports, routers, floating IPs, virtual addresses or health checks.
     next_hop_is_router:
-      level: inform
+      level: stop
       meaning: A next hop is the router's own address.
     next_hop_outside_networks:
       level: inform
@@ -217,9 +181,6 @@
     reserved_address:
       level: inform
       meaning: A port has the network or broadcast address of its subnet.
-    subnet_without_router_port:
-      level: inform
-      meaning: Dynamic addresses come from a subnet that no router port has.
     subnets_overlap:
       level: inform
       meaning: Two subnets of a router overlap.
@@ -254,9 +215,6 @@
     export_omits_rows:
       level: inform
       meaning: An export with `roots` omits rows that the exported ones depend on.
-    list_without_value:
-      level: inform
-      meaning: A list in a document has no value, which removes its rows.
     manual_edit_undone:
       level: inform
       meaning: A change undoes an edit that was made outside the documents.
@@ -273,9 +231,6 @@
       level: inform
       meaning: "`prune` removes a row that a row of another owner refers to."
       repeat: true
-    prune_removes_drop_rules:
-      level: inform
-      meaning: "`prune` removes rules that drop or reject."
     rows_not_reset:
       level: inform
       meaning: "`exact` does not reset rows that belong to nobody or to another owner."

@@ -213,8 +213,7 @@ options:
         balancer change, V(hv) therefore also waits for the first checks of each backend whose port is up, and warns
         about backends that stay offline.
       - After waiting, the task warns if rows that it wrote do not work as intended. It detects routes, routing policies
-        and NAT rules without logical flows, duplicate addresses on a switch, and ports that did not get a dynamic
-        address from OVN.
+        and NAT rules without logical flows, and ports that did not get a dynamic address from OVN.
     type: str
     choices: [none, sb, hv]
     default: none

@@ -46,7 +46,8 @@ options:
       - Write several values as a list, or as V("10.1.0.2, 10.1.0.3"). The module adds the braces that OVN needs around
         them.
       - ovn-nb(5) describes all options. OVN does not answer requests if it cannot parse an option, so the module
-        rejects invalid values and warns about unknown names.
+        rejects invalid values and unknown names. For an option of a newer OVN release, accept the C(misspelled_key)
+        warning.
       - OVN needs double quotes around strings, as in V('"example.com"'). The module adds missing quotes. It also
         converts booleans to V(0) and V(1), as OVN requires.
     type: dict

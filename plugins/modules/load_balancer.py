@@ -15,6 +15,8 @@ description:
     checks, and attaches them to switches and routers.
   - A load balancer distributes the connections to a virtual address among its backends. It handles packets that the
     ports of O(switches) send, and packets that pass through O(routers).
+  - The task fails if another load balancer on the same switch or router has the same virtual address, port and
+    protocol with other backends.
   - Load balancer names need not be unique in OVN. If several load balancers have the same name, the task fails and
     lists their UUIDs. Give one of them as O(uuid).
 author:
@@ -75,8 +77,8 @@ options:
         address. Remove and recreate the load balancer instead.
       - Before OVN 25.03, a router that uses C(skip_snat) or forced SNAT can fail to drop packets to an address that has
         no healthy backends.
-      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and warns about unknown
-        names.
+      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and misspelled names.
+        It warns about other unknown names.
     type: dict
   external_ids:
     description: Keys and values for other programs; OVN ignores them.

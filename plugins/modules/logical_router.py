@@ -41,8 +41,8 @@ options:
       - Additional settings, for instance C(dynamic_neigh_routers), C(mac_binding_age_threshold) or C(mcast_relay).
       - C(chassis) makes the router a gateway router, which runs only on this chassis. For failover of external traffic,
         leave out C(chassis) and use a gateway port; see O(northbound.ovn.logical_router_port#module:gateway_chassis).
-      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and warns about unknown
-        names.
+      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and misspelled names.
+        It warns about other unknown names.
       - C(interconn-tr) belongs to C(ovn-ic) and cannot be set.
     type: dict
   load_balancer_group:

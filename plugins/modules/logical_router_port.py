@@ -61,8 +61,8 @@ options:
     description:
       - Additional settings, for instance C(gateway_mtu), C(redirect-type), C(reside-on-redirect-chassis) or
         C(requested-chassis).
-      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and warns about unknown
-        names.
+      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and misspelled names.
+        It warns about other unknown names.
       - C(interconn-tr) belongs to C(ovn-ic) and cannot be set.
     type: dict
   ipv6_ra_configs:

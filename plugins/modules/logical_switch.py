@@ -38,8 +38,8 @@ options:
     description:
       - Additional settings, for instance C(subnet), C(exclude_ips) and C(ipv6_prefix) for dynamic IP addresses from
         OVN, or C(mcast_snoop).
-      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and warns about unknown
-        names.
+      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and misspelled names.
+        It warns about other unknown names.
       - C(interconn-ts) belongs to C(ovn-ic) and cannot be set.
     type: dict
   load_balancer_group:

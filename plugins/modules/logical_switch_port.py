@@ -77,8 +77,8 @@ options:
         quotes.
       - Addresses in C(nat-addresses) need OVN 22.06 for a gateway port. QoS values of more than 32 bits need OVN 23.06.
         C(requested-chassis) needs OVN 23.09 for ports of type V(remote).
-      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and warns about unknown
-        names.
+      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and misspelled names.
+        It warns about other unknown names.
       - C(interconn-tsp) belongs to C(ovn-ic) and cannot be set.
     type: dict
   enabled:

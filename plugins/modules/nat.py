@@ -60,8 +60,8 @@ options:
         rule applies. If not given or empty, OVN does not restrict the ports.
       - With V(snat), outgoing connections get a source port in this range.
       - With V(dnat), incoming connections to B(all) ports of O(external_ip) get a destination port in this range.
-        V(dnat_and_snat) does both. The module warns about these two types. To forward one port, use
-        M(northbound.ovn.load_balancer).
+        V(dnat_and_snat) does both. With these two types, the task fails unless you accept the
+        C(nat_translates_all_ports) warning. To forward one port, use M(northbound.ovn.load_balancer).
       - The range has no effect with C(stateless) in O(options).
     type: str
   gateway_port:

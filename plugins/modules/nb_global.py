@@ -35,8 +35,8 @@ options:
         C(northd_probe_interval) or C(vxlan_mode).
       - C(ovn-northd) generates C(mac_prefix) and C(svc_monitor_mac) if they are not set. Removing C(mac_prefix) changes
         the MAC address of every port with a dynamic MAC address.
-      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and warns about unknown
-        names.
+      - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and misspelled names.
+        It warns about other unknown names.
       - C(max_tunid) and C(northd_internal_version) are managed by C(ovn-northd) and cannot be set.
     type: dict
   ipsec:

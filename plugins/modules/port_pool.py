@@ -213,7 +213,7 @@ def main() -> None:
         pool = PortPool.of(params)
         expected = ExpectedRows() if module.check_mode else None
         with closing(northbound(params)) as nb, closing(southbound(params, params["timeout"])) as sb:
-            manager = PoolManager(nb, sb, pool, expected)
+            manager = PoolManager(nb, sb, pool, expected, module.gate)
             outcome = manager.apply(params["wait"], params["wait_for_workloads"], f"ansible {module._name}")
         warn(module, outcome.warnings)
         pooled = [port for port in outcome.after if port.pooled and port.address]

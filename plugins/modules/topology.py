@@ -101,7 +101,7 @@ options:
         referenced by the document. For example, you cannot prune a switch in which another owner has ports. The error
         message lists the rows.
       - Rows that C(ovn-ic) manages are never removed.
-      - The task warns if it removes ports that are up, or ACLs and router policies that drop packets.
+      - The task warns if it removes ports that are up.
     type: bool
     default: false
   prune_limit:

@@ -36,7 +36,6 @@ REMOVALS = (
     "network_loss",
     "backup_written",
     "prune_breaks_reference",
-    "prune_removes_drop_rules",
     "prune_removes_running_ports",
 )
 _CODE_AT_END = re.compile(r" \[(\w+)\]$")
@@ -225,3 +224,15 @@ def run_module(
         assert not found, f"{name} warns: {found}"
     assert "deprecations" not in result, f"{name}: {result['deprecations']}"
     return _FailedResult(result) if failed else result
+
+
+def run_accepting(name: str, args: Mapping[str, Any], **how: Any) -> tuple[Result, list[str]]:
+    """Run a module. If warnings stop it, accept them and run it again. Return the result and all `warning_texts`."""
+    result = run_module(name, args, warnings=True, fails=None, **how)
+    if not result.get("failed"):
+        return result, warning_texts(result)
+    if not _ends_as_expected(result, "stopped"):
+        raise ModuleFailed(name, "", result)
+    accepted = run_module(name, {**args, "accept_warnings": warning_codes(result)}, warnings=True, **how)
+    others = [text for text in warning_texts(accepted) if not _ACCEPTED.match(text)]
+    return accepted, [*others, *warning_texts(result)]

@@ -14,7 +14,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import older
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_codes
+from ansible_collections.northbound.ovn.tests.support.runner import Result, run_accepting, run_module, warning_codes
 
 _SIMPLE = re.compile(r"(l[sr]p?-add|lsp-set-(type|addresses|options)) [^{@]*")
 
@@ -47,6 +47,10 @@ class Bench:
     def module(self, name: str, args: dict[str, Any], **how: Any) -> Result:
         """Run a module on the database."""
         return run_module(name, {"remotes": self.db.remotes, **args}, **how)
+
+    def accepting(self, name: str, args: dict[str, Any], **how: Any) -> list[str]:
+        """Run a module on the database with `run_accepting`, and return the texts of its warnings."""
+        return run_accepting(name, {"remotes": self.db.remotes, **args}, **how)[1]
 
     def export(self) -> dict[str, Any]:
         """Export the database, which may have rows that the modules would refuse to create."""

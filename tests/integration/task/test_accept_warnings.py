@@ -9,7 +9,7 @@ import pytest
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import printed_warnings, run_module
 
-SWITCHES = [{"name": name, "other_config": {"mcast_snop": "true"}} for name in ("web", "db")]
+SWITCHES = [{"name": name, "other_config": {"mcast_snooping": "true"}} for name in ("web", "db")]
 
 
 def apply(nb: Ovsdb, accepted, fails: str = "", **options):
@@ -19,7 +19,7 @@ def apply(nb: Ovsdb, accepted, fails: str = "", **options):
 
 def test_records_and_lines(nb: Ovsdb) -> None:
     result = apply(nb, [])
-    message = "other_config: mcast_snop is unknown, so OVN probably ignores it"
+    message = "other_config: mcast_snooping is unknown, so OVN probably ignores it"
     assert result["diagnostics"] == [
         {
             "code": "unknown_key",

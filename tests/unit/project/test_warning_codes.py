@@ -11,6 +11,7 @@ from __future__ import annotations
 import ast
 import re
 
+import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.project.sources import python_nodes
 from ansible_collections.northbound.ovn.tests.support.project.warning_codes import (
@@ -58,6 +59,17 @@ def test_each_code_is_declared_once_and_explained() -> None:
 
 def test_used_and_declared_codes_are_the_same() -> None:
     assert _literal_codes() | _fault_codes() == set(DECLARED), "correct docs/reference/warnings.yml"
+
+
+def test_each_code_that_stops_a_task_has_a_case() -> None:
+    cases = yaml.safe_load((ROOT / "tests/integration/task/stopping_codes.yml").read_text())
+    stopping = set()
+    for section in SECTIONS:
+        if section.get("acceptable", True):
+            stopping.update(code for code, entry in section["codes"].items() if entry["level"] != "inform")
+    assert {*cases["stopped"], *cases["tested_elsewhere"]} == stopping, "add a case to stopping_codes.yml"
+    for code, path in cases["tested_elsewhere"].items():
+        assert code in (ROOT / path).read_text(), f"{path} does not name {code}"
 
 
 def test_nothing_prints_a_warning_without_a_code() -> None:

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple, Optional
 
 from ..._base.diagnostic import Diagnostic
@@ -49,22 +49,34 @@ def contradictions(
     :param known: rows that were read before, to save time.
     """
     if client.database != "OVN_Northbound":
-        return _as_warnings([])
+        return AddressWarnings([], set())
     rows = AddressRows(client, operations)
     if not rows.changes.tables and not listed:
-        return _as_warnings([])
+        return AddressWarnings([], set())
     site = _model_of(rows, known)
     scope = scope_of(site, listed or {}, follow=listed is not None)
-    conflicts = list(_judge(site, scope))
-    if not conflicts:
-        return _as_warnings([])
+    conflicts = set(_judge(site, scope))
+    existing = conflicts
+    if conflicts and rows.changes.tables:
+        existing = _existing(conflicts, _judge(_model_of(AddressRows(client), known), scope))
+    caused = conflicts - existing
+    return _as_warnings(caused, _concerning(rows, listed or {}, existing))
 
-    own_rows = _rows_of_task(rows, listed or {})
-    not_caused = {conflict for conflict in conflicts if own_rows.isdisjoint(conflict.rows)}
-    if not_caused and rows.changes.tables:
-        before = _model_of(AddressRows(client), known)
-        not_caused.intersection_update(_judge(before, scope))
-    return _as_warnings(set(conflicts) - not_caused)
+
+def _existing(conflicts: Iterable[AddressConflict], before: Iterable[AddressConflict]) -> set[AddressConflict]:
+    """Return the conflicts that their rows had before, also under other names, or together with further rows."""
+    earlier: dict[tuple[str, str], list[set[str]]] = {}
+    for conflict in before:
+        earlier.setdefault(_subject(conflict), []).append(set(conflict.rows))
+    existing = set()
+    for conflict in conflicts:
+        if any(uuids.issuperset(conflict.rows) for uuids in earlier.get(_subject(conflict), ())):
+            existing.add(conflict)
+    return existing
+
+
+def _subject(conflict: AddressConflict) -> tuple[str, str]:
+    return conflict.kind, conflict.address or conflict.next_hop or conflict.diagnostic.message
 
 
 def contradictions_of_each(client: Client, documents: Sequence[Uuids]) -> list[list[Diagnostic]]:
@@ -74,12 +86,7 @@ def contradictions_of_each(client: Client, documents: Sequence[Uuids]) -> list[l
     for listed in documents:
         scope.extend(scope_of(site, listed, follow=True))
     conflicts = set(_judge(site, scope))
-
-    warnings = []
-    for listed in documents:
-        own_rows = _rows_of_task(site.rows, listed)
-        warnings.append(_as_warnings(one for one in conflicts if not own_rows.isdisjoint(one.rows)).warnings)
-    return warnings
+    return [_as_warnings([], _concerning(site.rows, listed, conflicts)).warnings for listed in documents]
 
 
 def _model_of(rows: AddressRows, known: Optional[Mapping[str, Table]]) -> AddressModel:
@@ -88,13 +95,15 @@ def _model_of(rows: AddressRows, known: Optional[Mapping[str, Table]]) -> Addres
     return AddressModel(rows)
 
 
-def _rows_of_task(rows: AddressRows, listed: Uuids) -> set[str]:
-    """Return the uuids of the rows that a task lists or writes. A switch is also written with each of its ports."""
+def _concerning(rows: AddressRows, listed: Uuids, conflicts: set[AddressConflict]) -> list[AddressConflict]:
+    """Return the conflicts of the rows that a task lists or writes. A switch is also written with each of its ports."""
+    if not conflicts:
+        return []
     uuids: set[str] = set()
     uuids.update(*listed.values())
     for table in rows.changes.tables - {SWITCH}:
         uuids.update(rows.changes.written(table), rows.changes.deleted(table))
-    return uuids
+    return [conflict for conflict in conflicts if not uuids.isdisjoint(conflict.rows)]
 
 
 def all_contradictions(client: Client) -> list[AddressConflict]:
@@ -103,10 +112,10 @@ def all_contradictions(client: Client) -> list[AddressConflict]:
     return sorted(set(_judge(AddressModel(rows), whole_site(rows))))
 
 
-def _as_warnings(conflicts: Iterable[AddressConflict]) -> AddressWarnings:
-    ordered = sorted(conflicts)
-    next_hops = {conflict.next_hop for conflict in ordered if conflict.next_hop}
-    return AddressWarnings([conflict.diagnostic for conflict in ordered], next_hops)
+def _as_warnings(caused: Collection[AddressConflict], existing: Collection[AddressConflict]) -> AddressWarnings:
+    ordered = sorted([*caused, *existing])
+    warnings = [conflict.diagnostic._replace(existing=conflict not in caused) for conflict in ordered]
+    return AddressWarnings(warnings, {conflict.next_hop for conflict in ordered if conflict.next_hop})
 
 
 def _judge(site: AddressModel, scope: ConflictScope) -> Iterator[AddressConflict]:
@@ -115,16 +124,16 @@ def _judge(site: AddressModel, scope: ConflictScope) -> Iterator[AddressConflict
     for uuid, row in rows.get(DHCP, scope.dhcp).items():
         yield from judge_dhcp(uuid, row)
     routers = site.routers(rows.get(ROUTER, scope.routers))
-    claimed: set[str] = set()
     for router in routers:
         yield from judge_router(site, router)
-        claimed.update(link.name for link in _claiming(site, router, scope))
+        scope.claiming.update(link.name for link in _claiming(site, router, scope))
     targets_at = _targets(site, routers, scope)
-    for switch in site.switches({**rows.get(SWITCH, scope.switches), **site.switches_at({*claimed, *targets_at})}):
+    switches = {**rows.get(SWITCH, scope.switches), **site.switches_at({*scope.claiming, *targets_at})}
+    for switch in site.switches(switches):
         link_names = [link.name for link in switch.links.values()]
         if switch.uuid in scope.switches:
             yield from judge_ports(site, switch)
-        if not claimed.isdisjoint(link_names):
+        if not scope.claiming.isdisjoint(link_names):
             from .service_rules import judge_claims, judge_physical_network
 
             yield from judge_claims(site, switch)

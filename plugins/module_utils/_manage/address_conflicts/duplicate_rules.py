@@ -58,7 +58,7 @@ def _duplicate(switch: Switch, address: _Address, holders: list[str]) -> Iterato
         f"{'have' if len(others) > 1 else 'has'} as well",
         "use different addresses, or packets can reach either",
     )
-    yield AddressConflict(kind, diagnostic, switch.rows_of(holders))
+    yield AddressConflict(kind, diagnostic, switch.rows_of(holders), address=value)
 
 
 def _may_share(ports: list[Row], address: _Address) -> bool:

@@ -50,12 +50,14 @@ class AddressConflict(NamedTuple):
     :param kind: the rule in words, for the result of `address_conflict_info`.
     :param rows: the uuids of the rows that have the addresses.
     :param next_hop: the address, if the conflict is that a router cannot use it as a next hop.
+    :param address: the one that several rows have.
     """
 
     kind: str
     diagnostic: Diagnostic
     rows: tuple[str, ...]
     next_hop: str = ""
+    address: str = ""
 
 
 class RouterPort:

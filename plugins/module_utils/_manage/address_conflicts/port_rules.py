@@ -172,7 +172,7 @@ def _unrouted_pool(switch: Switch) -> Iterator[AddressConflict]:
             continue
         if any(map(has_dynamic_addresses, switch.ports.values())):
             diagnostic = Diagnostic(
-                "subnet_without_router_port",
+                "address_outside_subnet",
                 f'switch "{switch.name}"',
                 f"dynamic addresses come from {pool.text} (other_config), but its router ports are in "
                 f"{_texts(same_family)}, so no router reaches them",

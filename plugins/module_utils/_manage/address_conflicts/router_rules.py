@@ -41,7 +41,7 @@ def _next_hops(router: RouterAddresses) -> Iterator[AddressConflict]:
     for hop in router.next_hops:
         if is_link_local(hop.address):
             continue
-        if hop.address in router.ips and not _is_host_route(hop.row):
+        if hop.address in router.ips and not _is_meant_for_itself(router, hop):
             yield _hop_is_own_address(router, hop)
         elif not router.link_to(hop.address) and not hop.row.get("output_port"):
             yield from _hop_outside_of_networks(router, hop)
@@ -77,12 +77,17 @@ def _hop_outside_of_networks(router: RouterAddresses, hop: Use) -> Iterator[Addr
     yield AddressConflict(kind, diagnostic, (hop.uuid,), next_hop=text_of(hop.address))
 
 
-def _is_host_route(row: Row) -> bool:
-    """Whether a route is for one address.
+def _is_meant_for_itself(router: RouterAddresses, hop: Use) -> bool:
+    """Whether a next hop is the router's own address on purpose.
 
-    Incus points such routes at the router itself, so that other zones learn its VIPs.
+    Packets can leave through one port and return through another, which has its own route table. Incus points host
+    routes at the router itself, so that other zones learn its VIPs.
     """
-    return any(prefix.first == prefix.last for prefix in subnets([row.get("ip_prefix", "")]))
+    link = router.ips[hop.address]
+    output_port = hop.row.get("output_port")
+    if output_port and output_port not in (link.name, link.uuid):
+        return True
+    return any(prefix.first == prefix.last for prefix in subnets([hop.row.get("ip_prefix", "")]))
 
 
 def use_label(use: Use) -> str:
@@ -152,12 +157,12 @@ def _two_uses(router: RouterAddresses, rule: Use, other: Use) -> AddressConflict
     address = text_of(rule.address)
     first, second = sorted((rule.what, other.what))
     diagnostic = Diagnostic(
-        "address_with_two_uses",
+        "duplicate_address",
         f'router "{router.name}"',
         f"{address} is the {first} and the {second}, so connections can reach either",
         "use different addresses",
     )
-    return AddressConflict("addresses with two uses", diagnostic, (rule.uuid, other.uuid))
+    return AddressConflict("addresses with two uses", diagnostic, (rule.uuid, other.uuid), address=address)
 
 
 def _compete(rule: Row, other: Use) -> bool:

@@ -39,6 +39,8 @@ class ConflictScope:
     :param services: the NAT rules, load balancers, routes and policies that are judged at all router ports.
     :param balancing: the switches that have one of these load balancers.
     :param emptied: the switches that lose ports.
+    :param claiming: the names of the router ports at whose switches external addresses and VIPs are judged. Judging
+        adds to them, so that the rows before a change are judged at the same switches.
     """
 
     switches: set[str] = field(default_factory=set)
@@ -48,6 +50,7 @@ class ConflictScope:
     services: set[str] = field(default_factory=set)
     balancing: set[str] = field(default_factory=set)
     emptied: set[str] = field(default_factory=set)
+    claiming: set[str] = field(default_factory=set)
 
     def extend(self, other: ConflictScope) -> None:
         """Add the rows of another scope."""

@@ -65,19 +65,26 @@ def _taken(switch: Switch, address: int, claims: list[RouterUse], hops: list[Rou
     ports = _rival_ports(switch, address, claims)
     # The route of another router can lead to a floating IP, but hardly its default route.
     rival_hops = [hop for hop in hops if hop.router.uuid in routers or _is_of_default_route(hop.use)]
-    has_rival_routers = len(routers) > 1 and len(rows) > 1
-    if not (ports or rival_hops or has_rival_routers):
+    if not (ports or rival_hops or _has_rival_routers(claims)):
         return
     port_labels = sorted(f"the address of {switch.label(uuid)}" for uuid in ports)
     first, *others = _labels(claims) + port_labels + _labels(rival_hops)
     diagnostic = Diagnostic(
-        "external_address_taken",
+        "duplicate_address",
         f'switch "{switch.name}"',
         f"{text_of(address)} is {first}, and also {few(others)}",
         _EITHER,
     )
     uuids = (*sorted(rows), *switch.rows_of(ports), *(hop.use.uuid for hop in rival_hops))
-    yield AddressConflict(_TAKEN, diagnostic, uuids)
+    yield AddressConflict(_TAKEN, diagnostic, uuids, address=text_of(address))
+
+
+def _has_rival_routers(claims: list[RouterUse]) -> bool:
+    """Whether several routers claim an address, and not because all of them have the same load balancer."""
+    rows_by_router: dict[str, set[str]] = {}
+    for router, use in claims:
+        rows_by_router.setdefault(router.uuid, set()).add(use.uuid)
+    return not set.intersection(*rows_by_router.values())
 
 
 def _rival_ports(switch: Switch, address: int, claims: list[RouterUse]) -> list[str]:
@@ -119,10 +126,10 @@ def _taken_elsewhere(
     address = text_of(rival.use.address)
     first, second = _labels([claim, rival])
     diagnostic = Diagnostic(
-        "external_address_taken", f'physical network "{network}"', f"{address} is {first}, and also {second}", _EITHER
+        "duplicate_address", f'physical network "{network}"', f"{address} is {first}, and also {second}", _EITHER
     )
     uuids = tuple(sorted((claim.use.uuid, rival.use.uuid)))
-    yield AddressConflict(_TAKEN, diagnostic, uuids)
+    yield AddressConflict(_TAKEN, diagnostic, uuids, address=address)
 
 
 def _shared_network(site: AddressModel, switch: Switch, link: Optional[RouterPort]) -> Optional[str]:

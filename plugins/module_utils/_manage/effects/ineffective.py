@@ -33,7 +33,6 @@ from ..._ovn.southbound.read import GLOBAL, Row, native_rows, rows_of, where, wi
 from ..._ovn.southbound.wait import PAUSE, incremented, synchronise, wait_for
 from ..._ovn.tables.named import label_of
 from ..._ovn.tables.releases import older
-from .duplicate_claims import CLAIMING, taken_keys, taken_tunnel_keys
 from .missing_chassis import REFERRING, missing_chassis
 from .offline_backends import wait_for_backends
 
@@ -46,7 +45,7 @@ POLICIES = "Logical_Router_Policy"
 LOG = "the log of ovn-northd"
 _ECMP_MEMBER = "reg8[16..31]"  # the register for the number of a next hop
 FLOWS = Select("Logical_Flow", (), ("_uuid", "external_ids"))  # a reply has equal rows only once
-_BINDINGS = Select("Port_Binding", (), ("logical_port", "datapath", "tunnel_key"))
+_BINDINGS = Select("Port_Binding", (), ("logical_port",))
 _HELD_IN = {ROUTES: "static_routes", POLICIES: "policies"}  # the columns of a router
 
 
@@ -150,7 +149,7 @@ def _without_effect(
     reported_next_hops: Collection[str],
 ) -> list[Diagnostic]:
     rows = _with_dependents(client, rows)
-    if not any(rows.get(table) for table in (*TABLES, PORTS, PORT_GROUPS, ROUTER_PORTS, *REFERRING, *CLAIMING)):
+    if not any(rows.get(table) for table in (*TABLES, PORTS, PORT_GROUPS, ROUTER_PORTS, *REFERRING)):
         return []
     warnings: list[Diagnostic] = []
     with suppress(TaskError), closing(southbound()) as sb:
@@ -161,12 +160,8 @@ def _without_effect(
         warnings += _unassigned(client, southbound, rows.get(PORTS, ()))
         warnings += _without_binding(client, sb, rows)
         warnings += _lost_groups(client, sb, rows.get(PORT_GROUPS, ()))
-        warnings += [
-            *missing_chassis(client, sb, rows),
-            *taken_tunnel_keys(client, rows),
-            *taken_keys(client, rows),
-            *cannot_learn(client, sb, rows),
-        ]
+        warnings += missing_chassis(client, sb, rows)
+        warnings += cannot_learn(client, sb, rows)
     return sorted(warnings)
 
 
@@ -218,7 +213,7 @@ def _without_flows(
             )
         elif hops_with_flows[hint] < given:
             yield Diagnostic(
-                "next_hops_unused",
+                "next_hop_outside_networks",
                 f"{table} {label_of(table, row)}",
                 f"uses only {hops_with_flows[hint]} of its {given} next hops: {_NEXT_HOP}s",
             )
@@ -309,27 +304,17 @@ def _has_path(router: ViewRow, hop: str, output_port: Optional[str]) -> bool:
 def _without_binding(
     northbound: Client, southbound: Client, rows: Mapping[str, Collection[str]]
 ) -> Iterator[Diagnostic]:
-    """Find ports and gateways that ovn-northd ignores, and ports that claim the tunnel key of another one."""
+    """Find ports and gateways that ovn-northd ignores."""
     warning_if_missing: dict[str, Diagnostic] = {}  # by the name of the port binding
-    requested_keys: dict[str, str] = {}
     for table in (PORTS, ROUTER_PORTS):
         for row in _rows(northbound, table, rows.get(table, ())):
             warning_if_missing.update(_expected_bindings(table, row))
-            requested_keys[row["name"]] = row["options"].get("requested-tnl-key", "")
     are_few = len(warning_if_missing) <= MANY
     selects = [where(_BINDINGS, "logical_port", name) for name in warning_if_missing] if are_few else [_BINDINGS]
-    bindings = {row["logical_port"]: row for row in chain(*native_rows(southbound, *selects))}
+    bound = {row["logical_port"] for row in chain(*native_rows(southbound, *selects))}
     for name, warning in warning_if_missing.items():
-        key = requested_keys.get(name)
-        if name not in bindings:
+        if name not in bound:
             yield warning
-        elif key and _shares_key(southbound, bindings[name], key, search=are_few):
-            yield Diagnostic(
-                "tunnel_key_taken",
-                name,
-                f"options: requested-tnl-key: {key} is also the key of another port there, so OVN uses another "
-                "one for either of them",
-            )
 
 
 def _expected_bindings(table: str, port: Row) -> dict[str, Diagnostic]:
@@ -338,7 +323,7 @@ def _expected_bindings(table: str, port: Row) -> dict[str, Diagnostic]:
     expected = {
         name: (
             Diagnostic(
-                "port_without_binding",
+                "row_without_flows",
                 f"{table} {name}",
                 "has no effect, since ovn-northd creates no port binding for it",
                 f"check its values, and {LOG}",
@@ -353,18 +338,6 @@ def _expected_bindings(table: str, port: Row) -> dict[str, Diagnostic]:
             "remove one of them",
         )
     return expected
-
-
-def _shares_key(southbound: Client, binding: Row, key: str, search: bool) -> bool:
-    """Whether another port of the switch or router has the key that a port requests.
-
-    OVN gives it to either, so with `search`, look at both.
-    """
-    rows = [binding]
-    if search:
-        requesting = (("options", "includes", ["map", [["requested-tnl-key", key]]]),)
-        rows += native_rows(southbound, _BINDINGS._replace(where=requesting))[0]
-    return any(row["datapath"] == binding["datapath"] and str(row["tunnel_key"]) != key for row in rows)
 
 
 # -- dynamic addresses -----------------------------------------------------------------

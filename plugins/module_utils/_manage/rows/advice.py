@@ -16,6 +16,7 @@ from ..._base.ovsdb.schema import Schema
 from ..._ovn.match.acl_terms import STOPS
 from ..._ovn.tables.declare import Column, Entity
 from ..._ovn.tables.keys import Addition, Key
+from ..._ovn.tables.nearest import is_typo
 from ..._ovn.tables.needs import NEEDS
 from ..._ovn.tables.releases import lacks, release
 from .current import StoredRow
@@ -57,12 +58,20 @@ def advice_for(
     warnings = list(advice(desired, schema, row))
     existing = set()
     if warnings and stored:
-        as_stored = replace(desired, columns=stored.values, children={})
-        existing = set(advice(as_stored, schema, {**stored.values, **stored.children}))
+        existing = set(advice(_as_stored(desired, stored), schema, {**stored.values, **stored.children}))
     return [
         warning._replace(object=name, message=f"{warning.object}: {warning.message}", existing=warning in existing)
         for warning in warnings
     ]
+
+
+def _as_stored(desired: Desired, stored: StoredRow) -> Desired:
+    """Return a desired row with the values and the inline rows that it has before the task."""
+    children = {}
+    for option, wanted in desired.children.items():
+        if wanted:
+            children[option] = [_as_stored(wanted[0], row) for row in stored.children.get(option, ())]
+    return replace(desired, columns=stored.values, children=children)
 
 
 def spaces(desired: Desired, option: str = "name") -> Iterator[Diagnostic]:
@@ -70,7 +79,7 @@ def spaces(desired: Desired, option: str = "name") -> Iterator[Diagnostic]:
     name = desired.columns.get("name")
     if isinstance(name, str) and name != name.strip():
         yield Diagnostic(
-            "name_has_spaces",
+            "name_not_canonical",
             option,
             f'"{name}" begins or ends with a space',
             f'remove it if "{name.strip()}" is meant',
@@ -100,10 +109,7 @@ def _ignored_key(entity: Entity, column: Column, name: str, value: Any, schema: 
     if key is None:
         has_option = any(other.key == name and other.name == column.name for other in entity.columns)
         if not has_option:
-            effect = "answers no requests" if stops_dhcp else "probably ignores it"
-            yield Diagnostic(
-                "unknown_key", column.option, f"{name} is unknown, so OVN {effect}", _remedy_for_unknown(column, name)
-            )
+            yield _unknown_key(column, name, stops_dhcp)
     elif lacks(schema.name, key.since, key.until, schema.version):
         effect = "answers no requests with it" if stops_dhcp else "ignores it"
         yield Diagnostic(
@@ -126,9 +132,17 @@ def _declared_key(column: Column, name: str) -> Optional[Key]:
     return None
 
 
-def _remedy_for_unknown(column: Column, name: str) -> str:
-    similar = difflib.get_close_matches(name, [known for known in column.keys if not known.endswith("*")], 1)
-    return f"did you mean {similar[0]}?" if similar else "see ovn-nb(5) for the known names"
+def _unknown_key(column: Column, name: str, stops_dhcp: bool) -> Diagnostic:
+    """Tell a mistake from a key that can belong to a newer release or to another program."""
+    known = [key for key in column.keys if not key.endswith("*")]
+    meant = [key for key in known if is_typo(name, key)]
+    similar = meant or difflib.get_close_matches(name, known, 1)
+    remedy = f"did you mean {similar[0]}?" if similar else "see ovn-nb(5) for the known names"
+    effect = "answers no requests" if stops_dhcp else "probably ignores it"
+    message = f"{name} is unknown, so OVN {effect}"
+    if meant or stops_dhcp:
+        return Diagnostic("misspelled_key", column.option, message, remedy)
+    return Diagnostic("unknown_key", column.option, message, remedy)
 
 
 def _not_understood(additions: Iterable[Addition], value: Any, schema: Schema) -> list[str]:

@@ -53,13 +53,6 @@ def check_removal(client: Client, desired: Desired, current: Current) -> None:
         removed.update(dict.fromkeys(_references(client, "Port_Group", row.uuid, "acls"), Removed("ACL", "")))
     for dependent in dependents(client, removed):
         current.dependents.append((dependent.table, dependent.uuid))
-        current.warnings.append(
-            Diagnostic(
-                "dependent_row_removed",
-                str(desired),
-                f"a {dependent.table} of {dependent.names} is removed as well, since ovn-northd stops without the port",
-            )
-        )
     current.warnings += warnings(client, removed)
 
 

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Hashable, Iterator
 from functools import partial
+from itertools import combinations
 from typing import Any, NamedTuple, TypeVar
 
 from ..._base.addresses import ips_of, split_endpoint
@@ -29,6 +30,10 @@ ROUTER_PORT = "Logical_Router_Port"
 _GATEWAY_PORTS = [having(ROUTER_PORT, column) for column in GATEWAY_COLUMNS]
 
 _Finding = TypeVar("_Finding", bound="str | tuple[str, str]")
+Findings = dict[Hashable, Diagnostic]  # by the uuids and values that identify a problem, whatever its rows are named
+
+TUNNEL_KEY = "requested-tnl-key"
+TUNNEL_KEY_COLUMNS = {SWITCH: "other_config", ROUTER: "options", PORT: "options", ROUTER_PORT: "options"}
 
 
 def side_effects(client: Client, changes: Changes) -> list[Diagnostic]:
@@ -40,6 +45,7 @@ def side_effects(client: Client, changes: Changes) -> list[Diagnostic]:
         *_unsupported_balancers(client, changes),
         *_taken_sources_of_probes(client, changes),
         *_stateful_rules_with_evpn(client, changes),
+        *_duplicate_claims(client, changes),
     ]
 
 
@@ -49,6 +55,27 @@ def caused(find: Callable[[View], set[_Finding]], view: View) -> list[_Finding]:
     if not findings:
         return []
     return sorted(findings - find(view.before()))
+
+
+def with_existing(find: Callable[[View], Findings], view: View) -> list[Diagnostic]:
+    """Return the warnings that `find` finds after the changes of a view. Mark those that it finds before them, too."""
+    findings = find(view)
+    if not findings:
+        return []
+    before = find(view.before())
+    return sorted(warning._replace(existing=key in before) for key, warning in findings.items())
+
+
+def _duplicate_claims(client: Client, changes: Changes) -> Iterator[Diagnostic]:
+    if any(TUNNEL_KEY in changes.keys_written(table, column) for table, column in TUNNEL_KEY_COLUMNS.items()):
+        from .tunnel_keys import taken_tunnel_keys
+
+        yield from taken_tunnel_keys(client, changes)
+    attaches = changes.writes(SWITCH, "dns_records", *BALANCER_COLUMNS) or changes.writes(ROUTER, *BALANCER_COLUMNS)
+    if attaches or changes.touches("Load_Balancer", "Load_Balancer_Group", "DNS"):
+        from .taken_entries import taken_entries
+
+        yield from taken_entries(client, changes)
 
 
 # -- EVPN --------------------------------------------------------------------------------
@@ -123,30 +150,39 @@ _FLOATING_IP_COLUMNS = {
 class _Translation(NamedTuple):
     """The packets of one host whose source address a NAT rule translates. Rules with equal ones compete."""
 
-    router: str
+    router: Row
     host: str
     gateway_port: str
     match: Any
     priority: Any
 
 
-def _hosts_with_several_sources(client: Client, changes: Changes) -> Iterator[Diagnostic]:
+def _hosts_with_several_sources(client: Client, changes: Changes) -> list[Diagnostic]:
     """Several rules can translate the source address of one host: with equal priority, OVN uses either."""
-    hosts = {_host(address) for address in changes.assigned("NAT", "logical_ip").values()} - {""}
+    if not changes.writes("NAT", *_SOURCE_COLUMNS["NAT"]):
+        return []
+    view = View(client, _SOURCE_COLUMNS, changes)
+    hosts = {_host(rule.logical_ip) for rule in view.get("NAT", changes.written("NAT"))} - {""}
     if not hosts:
-        return
+        return []
+    return with_existing(partial(_competing_sources, hosts=hosts), view)
+
+
+def _competing_sources(view: View, hosts: set[str]) -> Findings:
     types: dict[_Translation, dict[str, str]] = {}  # by external address
-    for translation, rule in _translations(View(client, _SOURCE_COLUMNS, changes), hosts):
+    for translation, rule in _translations(view, hosts):
         types.setdefault(translation, {})[rule.external_ip] = rule.type
+    findings: Findings = {}
     for translation, competing in types.items():
-        if len(competing) > 1:
-            names = " and ".join(f"{type_} {address}" for address, type_ in sorted(competing.items()))
-            yield Diagnostic(
+        for pair in combinations(sorted(competing), 2):
+            names = " and ".join(f"{competing[address]} {address}" for address in pair)
+            findings[translation.router.uuid, translation.host, pair] = Diagnostic(
                 "several_source_nat_rules",
-                f'router "{translation.router}"',
+                f'router "{translation.router.name}"',
                 f"{names} both translate the source address of {translation.host}, and OVN uses either of them",
-                "remove all but one with state: absent, and add dnat rules instead",
+                "remove the old rule first with state: absent, or use the type dnat for further addresses",
             )
+    return findings
 
 
 def _translations(view: View, hosts: set[str]) -> Iterator[tuple[_Translation, Row]]:
@@ -163,7 +199,7 @@ def _translations(view: View, hosts: set[str]) -> Iterator[tuple[_Translation, R
             continue
         router = router_of[rule.uuid]
         port = rule["gateway_port"] or _implied_gateway(rule, router, gateways)
-        yield _Translation(router.name, _host(rule.logical_ip), port, rule.match, rule.priority), rule
+        yield _Translation(router, _host(rule.logical_ip), port, rule.match, rule.priority), rule
 
 
 def _router_of_rules(routers: list[Row]) -> dict[str, Row]:
@@ -247,7 +283,7 @@ def _unsupported_balancers(client: Client, changes: Changes) -> Iterator[Diagnos
         return
     for name in new_routers_with_several_gateways(client, changes, BALANCER_COLUMNS):
         yield Diagnostic(
-            "load_balancer_with_several_gateways",
+            "value_needs_other_release",
             f'router "{name}"',
             f"has load balancers and several gateway ports, which {needs(schema.name, '25.03', schema.version)}",
         )
@@ -292,58 +328,77 @@ class _Probe(NamedTuple):
     routers: frozenset[str] = frozenset()
 
 
-def _taken_sources_of_probes(client: Client, changes: Changes) -> Iterator[Diagnostic]:
+def _taken_sources_of_probes(client: Client, changes: Changes) -> list[Diagnostic]:
     """OVN responds to ARP requests for the source address of health checks.
 
     If a host has this address, the others cannot reach it.
     """
     changes_probes = changes.touches("Load_Balancer", "Load_Balancer_Health_Check", _PORT_CHECK)
     if not changes_probes and not changes.touches(PORT):
-        return
+        return []
     view = View(client, _PROBE_COLUMNS, changes)
     existing = _probes(view.before())
     probes = _probes(view) if changes_probes else existing
     if not probes:
-        return
+        return []
     sources = {probe.source for probe in probes}
+    addresses = changes.assigned(PORT, "addresses")
+    addresses.update({port.uuid: port.addresses for port in view.get(PORT, changes.updated_in(PORT, "enabled"))})
     ports = []
-    written_addresses = set()
-    for uuid, entries in changes.assigned(PORT, "addresses").items():
+    concerned = {probe.source for probe in probes - existing}
+    for uuid, entries in addresses.items():
         if taken := sources.intersection(ips_of(entries)):
-            written_addresses |= taken
+            concerned |= taken
             ports.append(uuid)
-    concerned = [probe for probe in probes if probe not in existing or probe.source in written_addresses]
 
     ports += [port.uuid for port in view.find(PORT, "name", [probe.port for probe in probes - existing])]
-    switches = view.find(SWITCH, "ports", ports)
+    switches = [switch.uuid for switch in view.find(SWITCH, "ports", ports)]
+    if not switches:
+        return []
+    return with_existing(partial(_taken_sources, uuids=switches, sources=concerned), view)
+
+
+def _taken_sources(view: View, uuids: list[str], sources: set[str]) -> Findings:
+    """Return the ports of some switches that have one of the sources."""
+    probes = [probe for probe in _probes(view) if probe.source in sources]
+    switches = view.get(SWITCH, uuids)
     peers = [_router_port_name(port) for port in view.follow(switches, "ports")]
     router_ports = {port.name: port for port in view.find(ROUTER_PORT, "name", filter(None, peers))}
+    findings: Findings = {}
     for switch in switches:
-        yield from _taken_sources_in(switch, concerned, router_ports)
+        findings.update(_taken_sources_in(switch, probes, router_ports))
+    return findings
 
 
-def _taken_sources_in(switch: Row, probes: list[_Probe], router_ports: dict[str, Row]) -> Iterator[Diagnostic]:
+def _taken_sources_in(switch: Row, probes: list[_Probe], router_ports: dict[str, Row]) -> Findings:
     """Return a warning for each port of a switch that has the source address of a probe in this switch."""
     names = {port.name for port in switch.ports}
     probes_by_source: dict[str, list[_Probe]] = {}
     for probe in probes:
         if probe.port in names:
             probes_by_source.setdefault(probe.source, []).append(probe)
+    findings: Findings = {}
     for port in switch.ports:
         router_port = router_ports.get(_router_port_name(port))
         addresses = ips_of(address_entries(port, router_port))
-        for source in sorted(probes_by_source.keys() & addresses):
+        for source in probes_by_source.keys() & addresses:
             routers = {router.name for router in router_port.referrers(ROUTER, "ports")} if router_port else set()
             checked_ports = [probe.port for probe in probes_by_source[source] if routers.isdisjoint(probe.routers)]
-            if checked_ports:
-                yield Diagnostic(
-                    "health_check_source_taken",
+            if checked_ports and not _only_reserves(port):
+                findings[port.uuid, source] = Diagnostic(
+                    "duplicate_address",
                     f'switch "{switch.name}"',
                     f'{source} is the source of health checks of port "{min(checked_ports)}", and the address '
                     f'of port "{port.name}", which other hosts therefore cannot reach: OVN responds to ARP '
                     "requests for it",
                     "use an address that no port has",
                 )
+    return findings
+
+
+def _only_reserves(port: Row) -> bool:
+    """Whether no host uses the address of a port. Octavia creates a port for the source of its health checks."""
+    return port.enabled is False or port.external_ids.get("neutron:port_name", "").startswith("ovn-lb-hm-")
 
 
 def _router_port_name(port: Row) -> str:

@@ -44,5 +44,5 @@ def missing_variables(
     for name, path in used.items():
         if name not in known:
             problem = f'no chassis has the template variable "{name}", so OVN ignores the address'
-            warnings.append(Diagnostic("template_variable_missing", f"{path}vips", problem, suggestion(name, known)))
+            warnings.append(Diagnostic("named_row_missing", f"{path}vips", problem, suggestion(name, known)))
     return warnings

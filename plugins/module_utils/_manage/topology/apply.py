@@ -13,7 +13,7 @@ from itertools import chain
 from typing import Any, Callable, NamedTuple, Optional
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import Conflict, GuardFailed, InvalidValue
+from ..._base.errors import Conflict, GuardFailed, InvalidValue, Stopped
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import Done, commit
 from ..rows.expected import ExpectedRows
@@ -163,6 +163,12 @@ class _Writer:
         return transactions
 
     def _plan_whole(self, owned: Optional[int]) -> TreePlan:
+        """Plan again if a warning stops the plan. Another client can have just taken an address that it chose."""
+        with suppress(Stopped):
+            return self._plan_and_review(owned)
+        return self._plan_and_review(owned)
+
+    def _plan_and_review(self, owned: Optional[int]) -> TreePlan:
         plan = _plan_reliably(self.client, self.source, self.expected, owned)
         if plan.changes or self.record.checks_unchanged:
             warnings, plan.current.reported_next_hops = address_warnings(self.client, plan.document, plan.operations)

@@ -237,15 +237,13 @@ class _Planning:
         from .checks.losses import check_losses
 
         ownership = self._ownership
-        self._current.warnings += check_losses(
-            self._removed, self._plan.owned, ownership.limit, ownership.exact, ownership.valueless
-        )
+        check_losses(self._removed, self._plan.owned, ownership.limit, ownership.exact, ownership.valueless)
 
     def _check_effects_of_removals(self) -> None:
         if not self._removed:
             return
         from ..rows.removal import Removed, dependents, warnings
-        from .checks.losses import lost_protections, removes_subnets, running_ports
+        from .checks.losses import removes_subnets, running_ports
 
         client = self._client
         ownership = self._ownership
@@ -265,10 +263,6 @@ class _Planning:
                     f"prune removes ports that are up, so their traffic stops: {few(self._plan.stopped_ports)}",
                 )
             )
-        if ownership.derived or (is_network and self._plan.empties_owner):
-            return
-        network = ownership.owner if is_network and ownership.restored else None
-        self._current.warnings += lost_protections(client, self._removed, self._plan.changes, network)
 
     def _rewritten_columns(self) -> set[tuple[str, str]]:
         """Return the uuid and name of each column that the plan changes in an existing row."""
@@ -384,7 +378,7 @@ def _ignored_spelling(node: Node, suspect: SuspectValue) -> Diagnostic:
     stored = _with_key(suspect.key, suspect.value)
     canonical = _with_key(suspect.written_key, suspect.written)
     problem = f'OVN does not read "{stored}", which the database already contains'
-    return Diagnostic("spelling_ignored", f"{node.path}.{suspect.option}", problem, f'write "{canonical}"')
+    return Diagnostic("existing_row_invalid", f"{node.path}.{suspect.option}", problem, f'write "{canonical}"')
 
 
 def _with_key(key: Optional[str], value: Any) -> str:

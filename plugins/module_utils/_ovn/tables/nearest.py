@@ -16,6 +16,20 @@ def nearest(name: str, existing: Iterable[str]) -> str | None:
     return matches[0] if matches else None
 
 
+def is_typo(name: str, known: str) -> bool:
+    """Whether a name differs from a known one by at most one character, or by two swapped ones.
+
+    Case, and the choice between `-` and `_`, do not count.
+    """
+    one = name.lower().replace("-", "_")
+    other = known.lower().replace("-", "_")
+    while one and one[:1] == other[:1]:
+        one = one[1:]
+        other = other[1:]
+    is_swapped = one[:2] == other[:2][::-1] and one[2:] == other[2:]
+    return is_swapped or one[1:] == other[1:] or one[1:] == other or one == other[1:]
+
+
 def suggestion(name: str, existing: Iterable[str], create: str = "create it") -> str:
     """Return the remedy for the name of a row that does not exist.
 

@@ -3,8 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What a row needs to have an effect, although its columns do not require it.
 
-OVN accepts such a row and ignores it, or a part of it. Another task may add the missing values later, so this is not an
-error.
+OVN accepts such a row and ignores it, or a part of it.
 """
 
 from __future__ import annotations
@@ -49,7 +48,7 @@ def _switch_port(row: Row) -> Iterator[Diagnostic]:
             )
     if type_ == "router" and row.get("addresses") == []:
         yield Diagnostic(
-            "router_port_without_addresses",
+            "value_missing",
             "addresses",
             "empty, so the switch sends no packets to the router",
             'set them to ["router"]',
@@ -82,7 +81,7 @@ def _multicast(config: Mapping[str, str]) -> Iterator[Diagnostic]:
         source = config.get("mcast_ip4_src") or config.get("mcast_ip6_src")
         if not (source and config.get("mcast_eth_src")):
             yield Diagnostic(
-                "multicast_querier_without_source",
+                "value_missing",
                 "other_config",
                 "mcast_querier is enabled by default, but sends no queries without mcast_eth_src and "
                 "mcast_ip4_src or mcast_ip6_src",
@@ -212,21 +211,21 @@ def _templates(row: Row) -> Iterator[Diagnostic]:
                 f"OVN does not support {value} for templates, and ignores it",
                 "remove it",
             )
-    wrong = [vip for vip in vips if vip.startswith("^") is not template]
-    if wrong and template:
-        yield Diagnostic(
-            "vip_ignored",
-            "vips",
-            f"{wrong[0]} is not a template variable, so OVN ignores it",
-            "write ^NAME:PORT, or remove template from options",
-        )
-    elif wrong:
-        yield Diagnostic(
-            "vip_ignored",
-            "vips",
-            f"{wrong[0]} is a template variable, so OVN ignores it",
-            "set template to true in options",
-        )
+    for vip in vips:
+        if template and not vip.startswith("^"):
+            yield Diagnostic(
+                "vip_ignored",
+                "vips",
+                f"{vip} is not a template variable, so OVN ignores it",
+                "write ^NAME:PORT, or remove template from options",
+            )
+        elif not template and vip.startswith("^"):
+            yield Diagnostic(
+                "vip_ignored",
+                "vips",
+                f"{vip} is a template variable, so OVN ignores it",
+                "set template to true in options",
+            )
 
 
 def _acl(row: Row) -> Iterator[Diagnostic]:

@@ -18,7 +18,6 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.checks import addresses
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
-from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from ansible_collections.northbound.ovn.tests.support.stored_rows import restore
 
@@ -62,7 +61,7 @@ def _document(case: Row) -> Row:
 
 
 def _warnings(bench: Bench, module: str, args: Row, check: bool = False) -> list[str]:
-    return warning_texts(bench.module(module, args, check=check, warnings=True))
+    return bench.accepting(module, args, check=check)
 
 
 def _shop(bench: Bench) -> None:

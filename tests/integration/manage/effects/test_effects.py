@@ -17,7 +17,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects imp
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound import read
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, suites
-from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import run_accepting, run_module, warning_texts
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import build
 from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
 
@@ -38,10 +38,10 @@ def _site(request: pytest.FixtureRequest, session_directory: Path) -> Iterator[S
 def run(site: Site, module: str, args: Args, **how: Any) -> list[str]:
     """The warnings of a task that changes something. The second run has none."""
     given = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "wait": "sb", **args}
-    result: Result = run_module(module, given, warnings=True, **how)
+    result, warnings = run_accepting(module, given, **how)
     assert result["changed"]
     assert not run_module(module, given)["changed"]
-    return warning_texts(result)
+    return warnings
 
 
 def route(prefix: str, nexthop: str, **more: Any) -> Args:
@@ -303,7 +303,7 @@ def test_tunnel_key_of_another_port(site: Site) -> None:
     port = {"switch": "web", "options": {"requested-tnl-key": 77}}
     assert run(site, "logical_switch_port", {**port, "name": "key-1"}) == []
     (warning,) = run(site, "logical_switch_port", {**port, "name": "key-2"})
-    assert "key-2: options: requested-tnl-key: 77 is also the key of another port" in warning
+    assert "key-2: requested-tnl-key: 77 is also the key of Logical_Switch_Port key-1" in warning
     assert run(site, "logical_switch", {"name": "key-1", "other_config": {"requested-tnl-key": 777}}) == []
     (warning,) = run(site, "logical_router", {"name": "key-2", "options": {"requested-tnl-key": 777}})
     assert "Logical_Router key-2: requested-tnl-key: 777 is also the key of Logical_Switch key-1" in warning
@@ -384,7 +384,7 @@ def test_names_and_virtual_addresses_of_another_row(site: Site) -> None:
         assert run(site, module, {"name": "first", column: one, "switches": ["web"]}) == []
         assert run(site, module, {"name": "elsewhere", column: two, "switches": ["db"]}) == []
         (warning,) = run(site, module, {"name": "second", column: two, "switches": ["web"]})
-        assert "first has as well in Logical_Switch web; OVN uses either of them" in warning
+        assert "first has as well in Logical_Switch web, so OVN uses either of them" in warning
         for name in ("first", "elsewhere", "second"):
             assert run(site, module, {"name": name, "state": "absent"}) == []
 
@@ -400,9 +400,9 @@ def test_virtual_address_of_a_load_balancer_in_a_group(site: Site, written: str)
         "logical_switches": [{"name": "balanced", "load_balancer": ["direct"], "load_balancer_group": ["all"]}],
     }
     assert run(site, "topology", {"document": document, "owner": "vips", "exact": True}) == []
-    both = {"10.9.8.1:80": "10.1.0.11:80", "10.9.8.2:80": "10.1.0.11:80"}
+    both = {"10.9.8.1:80": "10.1.0.12:80", "10.9.8.2:80": "10.1.0.12:80"}
     (warning,) = run(site, "load_balancer", {"name": written, "vips": both})
-    assert "has as well in Logical_Switch balanced; OVN uses either of them" in warning
+    assert "has as well in Logical_Switch balanced, so OVN uses either of them" in warning
     run(site, "logical_switch", {"name": "balanced", "state": "absent"})
 
 

@@ -20,7 +20,7 @@ from ansible_collections.northbound.ovn.tests.support.network_databases import (
     shop,
 )
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, ctl
 
 LOCALNET = {"name": "wan", "type": "localnet", "addresses": ["unknown"], "options": {"network_name": "public"}}
@@ -642,16 +642,6 @@ def test_route_of_document_is_open(site: Networks) -> None:
     )
     site.apply(network, warns="use routes of the workload instead")
     site.apply(network)
-
-
-def test_undo_warns_only_of_a_deny_rule_that_goes(site: Networks) -> None:
-    groups = {"db": [{"direction": "ingress"}, {"direction": "ingress", "action": "drop", "from": {"group": "web"}}]}
-    site.apply(shop(backup=True))
-    site.apply(shop(security_groups=groups, backup=True))
-    assert any("ACLs that drop" in text for text in warning_texts(site.undo("shop")))
-    site.apply(shop(security_groups=groups, workloads={"web-2": {"subnet": "web", "groups": ["web"]}}))
-    site.apply(shop(security_groups=groups))
-    assert not warning_texts(site.undo("shop"))
 
 
 @pytest.mark.parametrize(("router", "preference"), [(True, None), (False, "LOW")])

@@ -58,7 +58,10 @@ def apply(site: Networks, definition: dict[str, Any], **options: Any) -> dict[st
 def test_pinned_address(site: Networks, first: dict[str, Any], second: dict[str, Any], words: str) -> None:
     apply(site, first)
     site.refused({**second, "only_own": True}, words)
-    assert "address_of_other_owner" in warning_codes(apply(site, second))
+    if second is ON_TAKEN_ADDRESS:
+        assert warning_codes(apply(site, second, fails="stopped")) == ["duplicate_address"]
+    accepting = {**second, "accept_warnings": ["duplicate_address"]}
+    assert "address_of_other_owner" in warning_codes(apply(site, accepting))
     assert not apply(site, {**second, "only_own": True})["changed"]
 
 

@@ -103,7 +103,7 @@ def test_host_bits_in_a_rule(site: Networks, key: str) -> None:
 
 def test_shared_address_that_a_workload_has(site: Networks) -> None:
     workloads = {"web": {"port_security": ["10.1.0.100"]}, "db": {"address": "10.1.0.100"}}
-    assert warnings(site, workloads=workloads) == [("duplicate_address", "workloads.web.port_security")]
+    assert warnings(site, workloads=workloads) == [("option_without_effect", "workloads.web.port_security")]
 
 
 def test_floating_ip_in_a_routed_subnet(site: Networks) -> None:

@@ -101,13 +101,15 @@ def test_group_of_an_acl(functions: Bench) -> None:
             ),
         ],
     )
-    allowed = functions.module("acl", {**ACL, "action": "allow"}, warnings=True)
+    stateless = {**ACL, "action": "allow"}
+    stopped = functions.module("acl", stateless, warnings=True, fails="stopped")
+    assert "OVN ignores a rule with the action allow" in stopped["msg"]
+    allowed = functions.module("acl", {**stateless, "accept_warnings": ["network_function_ignored"]})
     assert (allowed["changed"], allowed["row"]["action"], allowed["row"]["network_function_group"]) == (
         True,
         "allow",
         "others",
     )
-    assert "OVN ignores a rule with the action allow" in str(allowed["warnings"])
     functions.refused(
         MODULE,
         {"name": "others", "state": "absent"},

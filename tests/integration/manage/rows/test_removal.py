@@ -53,8 +53,8 @@ def test_rows_that_need_a_router_port(bench: Bench, module: str, name: str) -> N
         },
     )
     old = bench.db.schema["version"] == OLD
-    (text,) = _texts(bench.module(module, {"name": name, "state": "absent"}, warnings=True))
-    assert f'a {"Static_MAC_Binding" if old else "BFD"} of Logical_Router_Port "edge-wan" is removed as well' in text
+    result = bench.module(module, {"name": name, "state": "absent"})
+    assert ("Static_MAC_Binding" if old else "BFD") in str(result["diff"]["before"])
     assert (bool(bench.db.rows("BFD")), bool(bench.db.rows("Static_MAC_Binding"))) == (old, not old)
     bench.module("bfd", {**SESSION, "state": "absent"})
 

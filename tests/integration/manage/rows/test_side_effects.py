@@ -8,7 +8,6 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.tests.support.runner import warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 
 FLOATING = {"type": "dnat_and_snat", "external_ip": "192.0.2.7", "logical_ip": "10.1.0.5"}
@@ -17,8 +16,8 @@ CHECKED = {"vips": {"10.9.0.1:80": "10.1.0.11:80"}, "health_checks": [{"vip": "1
 
 
 def _warnings(bench: Bench, module: str, args: dict[str, Any]) -> list[str]:
-    """Return the warnings of a change, which are the same in check mode."""
-    found = [warning_texts(bench.module(module, args, check=check, warnings=True)) for check in (True, False)]
+    """Return the warnings of a change, which are the same in check mode. Accept those that stop it."""
+    found = [bench.accepting(module, args, check=check) for check in (True, False)]
     assert found[0] == found[1]
     assert bench.module(module, args)["changed"] is False
     return found[0]

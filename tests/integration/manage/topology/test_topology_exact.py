@@ -170,12 +170,13 @@ def test_references_of_others_to_removed_rows(bench: Bench) -> None:
         "bank",
     )
     words = "DHCP_Options leases cannot be removed, since dhcpv4_options of Logical_Switch_Port guest of bank"
-    bench.refused("topology", {"owner": "shop", "exact": True, "document": SHOP}, words)
+    for option in ("exact", "prune"):
+        bench.refused("topology", {"owner": "shop", option: True, "document": SHOP}, words)
+    bench.module("logical_switch_port", {"name": "guest", "dhcpv4_options": ""})
     pruned = bench.module(
         "topology", {"owner": "shop", "prune": True, "document": shop_with("logical_switches", ports=[])}, warnings=True
     )
     for words in (
-        "leases, which Logical_Switch_Port guest of bank loses from dhcpv4_options",
         "web-1, which Port_Group watched of bank loses from ports",
         "guest of bank names in parent_name",
     ):
@@ -251,18 +252,15 @@ def test_mistakes_do_not_remove_the_network(bench: Bench) -> None:
         "logical_switches: has no value",
         "cut off",
     )
+    without_acls = shop_with("logical_switches", acls=None)
+    bench.refused("topology", {"owner": "shop", "prune": True, "document": without_acls}, "acls: has no value")
     ctl(bench.db, ["set Logical_Switch_Port web-1 up=true"])
     pruned = bench.module(
         "topology",
-        {"owner": "shop", "prune": True, "document": shop_with("logical_switches", ports=[], acls=None)},
+        {"owner": "shop", "prune": True, "document": shop_with("logical_switches", ports=[], acls=[])},
         warnings=True,
     )
-    for words in (
-        "ports that are up, so their traffic stops: web-1 [",
-        "traffic may pass: to-lport 1 ip4",
-        "acls: has no value",
-    ):
-        assert words in str(pruned["warnings"])
+    assert "ports that are up, so their traffic stops: web-1 [" in str(pruned["warnings"])
 
 
 def test_messages_name_rows(bench: Bench) -> None:

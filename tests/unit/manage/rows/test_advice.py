@@ -12,6 +12,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.schema import Schema
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.advice import advice
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.desired import desired
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.nearest import is_typo
 from ansible_collections.northbound.ovn.tests.support.programs import oldest_and_newest
 from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import RELEASES
@@ -305,3 +306,13 @@ def test_complete_rows_have_no_warnings() -> None:
         == ""
     )
     assert _advice("Logical_Switch_Port", {**PORT, "type": "router"}) == "", "another task may have set the options"
+
+
+@pytest.mark.parametrize("name", ["subnt", "subent", "subnets", "supnet", "Subnet", "ubnet", "subnte"])
+def test_typo(name: str) -> None:
+    assert is_typo(name, "subnet")
+
+
+@pytest.mark.parametrize("name", ["subnet_6", "sbnt", "net", "usbnte", ""])
+def test_no_typo(name: str) -> None:
+    assert not is_typo(name, "subnet")

@@ -33,7 +33,7 @@ def taken_shared_addresses(network: DesiredNetwork, allocation: Allocation) -> I
             holder = holders.get((workload.subnet.name, address))
             if holder and holder != f"workloads.{workload.name}":
                 yield Diagnostic(
-                    "duplicate_address",
+                    "option_without_effect",
                     f"{workload.key}.port_security",
                     f"{address} is the address of {holder}, which gets all packets for it",
                     "share an address that nothing else has",

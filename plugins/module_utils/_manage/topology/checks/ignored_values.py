@@ -95,7 +95,7 @@ def _names_read_as_numbers(new: list[Node]) -> Iterator[Diagnostic]:
     text = f"{number // 3600}:{number // 60 % 60:02}:{number % 60:02}"
     more = f" ({and_more(len(numbered) - 1)} names are numbers)" if len(numbered) > 1 else ""
     yield Diagnostic(
-        "name_is_number",
+        "name_not_canonical",
         f"{first.path}.name",
         f"{number} is a number{more}",
         f"if this name is {text} in the task, write it in quotes",

@@ -27,12 +27,11 @@ def lost_references(
     owner: str,
     removed: Mapping[str, PrunedRow],
     kept: Mapping[str, Node],
-    exact: bool,
     problems: Problems,
 ) -> Iterator[Diagnostic]:
     """Return warnings about the references that others lose.
 
-    With `exact`, a row that would lose the only one of a column is an error.
+    A row that would lose the only one of a column is an error.
 
     :param kept: the rows of the document, by uuid.
     """
@@ -47,7 +46,7 @@ def lost_references(
             continue
         column = client.schema.column(table, name)
         rows, targets = _named(client, table, users)
-        if exact and not column.is_set:
+        if not column.is_set:
             problem = (
                 f"{column.ref_table} {targets} cannot be removed, since {name} of {table} {rows} still refers to it"
             )

@@ -246,7 +246,7 @@ class Pruner:
     def _losses_of_others(self) -> Iterator[Diagnostic]:
         from .lost_references import lost_names, lost_references
 
-        yield from lost_references(self.client, self.owner, self.removed, self._kept, self.exact, self.problems)
+        yield from lost_references(self.client, self.owner, self.removed, self._kept, self.problems)
         yield from lost_names(self.client, self.owner, self.removed, self.kinds)
 
     def _where_in_diff(self, holder: _Holder) -> tuple[str, ...]:

@@ -26,8 +26,8 @@ Use this page to find the module and options that replace an `ovn-nbctl` or `ovn
 - **Rows are identified by name,** by the values that distinguish a rule, or by `uuid`. DHCP options have no name in
   OVN, so the module stores one in `external_ids`. To adopt existing DHCP options, pass their `uuid` once. Do the same
   for a rule whose match begins or ends with a space.
-- **Modules reject invalid input** that OVN would ignore. They accept references to ports that do not exist yet, and
-  only [warn](address-conflicts.md) about duplicate addresses.
+- **Modules reject invalid input** that OVN would ignore. They accept references to ports that do not exist yet. A
+  [duplicate address](address-conflicts.md) stops the task, unless you accept it.
 - **To read rows,** use the `nb_info` module instead of `show`, `find`, `*-list` and `*-get-*`. For other databases, use
   `row_info`.
 - **Global options** keep their names, such as `timeout`, `wait` and `private_key`. Use `remotes` instead of `--db`, and

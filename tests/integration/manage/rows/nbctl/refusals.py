@@ -44,6 +44,11 @@ def _balancer(vip: str, backends: str, **args: object) -> Case:
 
 
 REFUSALS = (
+    Case(
+        "lsp-set-addresses web-2 '02:00:00:00:00:02 10.1.0.11'",
+        (call("logical_switch_port", name="web-2", addresses=["02:00:00:00:00:02 10.1.0.11"]),),
+        given=(*_WEB, "lsp-set-addresses web-1 '02:00:00:00:00:01 10.1.0.11'"),
+    ),
     _port("lsp-set-addresses web-1 02:00:00:00:01", addresses=["02:00:00:00:01"]),
     _port("lsp-set-enabled web-1 perhaps", enabled="perhaps"),
     _port("lsp-set-type web-1 spaceship", type="spaceship"),
@@ -417,13 +422,5 @@ ACCEPTED = (
             given=(*_EDGE, "lr-route-add edge 10.9.0.0/16 192.0.2.254"),
         ),
         "The module replaces the route's next hop. With `ecmp: true`, it adds a second route.",
-    ),
-    (
-        Case(
-            "lsp-set-addresses web-2 '02:00:00:00:00:02 10.1.0.11'",
-            (call("logical_switch_port", name="web-2", addresses=["02:00:00:00:00:02 10.1.0.11"]),),
-            given=(*_WEB, "lsp-set-addresses web-1 '02:00:00:00:00:01 10.1.0.11'"),
-        ),
-        "Some duplicates are meant, so the module only [warns](address-conflicts.md).",
     ),
 )

@@ -32,7 +32,7 @@ def test_refused(case: Case, prepared: tuple[Ovsdb, Ovsdb]) -> None:
     _refuse(case, theirs)
     stamp = ours.stamp()
     (call,) = case.calls
-    failed = run_module(call.module, {"remotes": ours.remotes, **call.args}, fails=None)
+    failed = run_module(call.module, {"remotes": ours.remotes, **call.args}, fails=None, warnings=True)
     assert failed.get("failed"), failed
     if "failure" in failed:
         assert failed["failure"]["code"] in (
@@ -41,6 +41,7 @@ def test_refused(case: Case, prepared: tuple[Ovsdb, Ovsdb]) -> None:
             "not_found",
             "constraint_violation",
             "schema_mismatch",
+            "stopped",
         ), failed
     else:  # from Ansible's validation of the options
         assert "Unsupported parameters" not in failed["msg"]
