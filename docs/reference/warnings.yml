@@ -35,6 +35,9 @@
     floating_ip_is_router_address:
       level: inform
       meaning: A floating IP is an address of the router itself.
+    health_check_incomplete:
+      level: stop
+      meaning: A load balancer's health check has no virtual address, or a backend gets no connections because `ip_port_mappings` lacks it.
     misspelled_key:
       level: stop
       meaning: An unknown key is one typo away from a known key, or is a DHCP option, with which OVN answers no requests.

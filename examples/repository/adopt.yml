@@ -42,4 +42,5 @@
       northbound.ovn.topology:
         owner: "{{ ovn_owner }}"
         adopt: true
+        prune: false
         document: "{{ exported.document }}"

@@ -41,7 +41,10 @@ options:
       - OVN only finds names in lower case without a trailing dot, and only reads addresses that are separated by
         spaces. The module writes records in this form. If a record that you specify is already stored in another form,
         the module corrects it.
-      - Records that are not given stay unchanged. The value V(null) removes a record.
+      - >-
+        If the row has records that are not given, the task fails. To remove them, add C("*": null). To keep them, set
+        O(list_action=add), which also keeps the existing addresses of the given ones.
+      - The value V(null) removes a record. A task that only removes records keeps the others.
     type: dict
   options:
     description:
@@ -78,12 +81,19 @@ EXAMPLES = r"""
       11.0.1.10.in-addr.arpa: web-1.example.org
     switches: [web]
 
-- name: Change one DNS record and remove another
+- name: Add a DNS record and keep the others
+  northbound.ovn.dns:
+    name: shop
+    records:
+      web-3.example.org: 10.1.0.13
+    list_action: add
+
+- name: Change one DNS record and remove all others
   northbound.ovn.dns:
     name: shop
     records:
       web-1.example.org: 10.1.0.21 2001:db8:1::21
-      web-2.example.org: null
+      "*": null
 
 - name: Refuse queries of other types for the names in the records
   northbound.ovn.dns:

@@ -40,8 +40,11 @@ options:
       - Maps each virtual address to a comma-separated list of backends, for instance V("192.0.2.80:443") to
         V("10.1.0.11:8443,10.1.0.12:8443"). Either the virtual address and all its backends have a port, or none of them
         has one. Write IPv6 addresses with a port in brackets.
-      - Virtual addresses that are not given stay unchanged. The value V(null) removes a virtual address. An empty
-        string removes its backends.
+      - >-
+        If the load balancer has virtual addresses that are not given, the task fails. To remove them, add
+        C("*": null). To keep them, set O(list_action=add), which also keeps the existing backends of the given ones.
+      - The value V(null) removes a virtual address with its health check. A task that only removes virtual addresses
+        keeps the others. An empty string removes the backends of a virtual address.
       - The virtual address must not be in the network of a switch that the load balancer is attached to.
       - Before OVN 22.09, a router's own address only works as a virtual address if an SNAT rule also uses that address.
       - With C(template=true) in O(options), addresses and ports can be template variables, for instance V(^VIP).
@@ -57,7 +60,10 @@ options:
       - Backends to check, by IP address. The value is the name of the backend's switch port and a source address for
         the health checks in the same network, separated by a colon, for instance V("10.1.0.11") maps to
         V("web-1:10.1.0.2"). Write IPv6 source addresses in brackets.
-      - Backends that are not listed here are not checked. IPv6 backends need OVN 23.03.
+      - Every backend of a virtual address in O(health_checks) must be listed, or the task fails. OVN would send no
+        connections to that backend. IPv6 backends need OVN 23.03.
+      - A task that removes a backend also removes its entry, if it sets this option without the entry, or with the
+        entry and O(list_action=remove). Other entries stay, so you can take a backend out and add it again.
       - For a backend in another availability zone, add a colon and the name of the zone. Needs OVN 25.09.
       - If C(distributed) in O(options) is V(true), the name of the switch port is enough. Needs OVN 26.03.
     type: dict
@@ -154,12 +160,14 @@ EXAMPLES = r"""
           success_count: 3
           failure_count: 3
 
-- name: Add a third web server and remove the IPv6 address
+- name: Add a third web server and remove all other virtual addresses
   northbound.ovn.load_balancer:
     name: www
     vips:
       "192.0.2.80:80": "10.1.0.11:8080,10.1.0.12:8080,10.1.0.13:8080"
-      "[2001:db8::80]:80": null
+      "*": null
+    ip_port_mappings:
+      10.1.0.13: web-3:10.1.0.2
 
 # Without switches and routers, which list_action would detach for all backends.
 - name: Take one web server out, and keep the other backends

@@ -54,6 +54,9 @@ options:
         booleans that a template turned into strings are accepted.
       - A set is replaced by the given list. Maps are merged key by key; a key with the value V(null) is removed. V([]),
         V({}), V(null) and, in an optional column, an empty string clear the column.
+      - >-
+        The task fails if C(vips) of a load balancer or C(records) of a DNS row has keys that are not given. To remove
+        them, add C("*": null). To keep them, set O(list_action=add).
       - A reference is given as the name or the UUID of a row. The name is the C(name) column or, if there is none, the
         columns of the table's unique index, such as the C(target) of a connection. Several columns are separated by
         spaces, as in V(geneve 192.0.2.11). C(DHCP_Options) and C(DNS) of the Northbound have the names that their

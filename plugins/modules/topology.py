@@ -23,8 +23,10 @@ description:
   - Refer to any other row by its name in the document or in the database, or by UUID if the row has no name. You can
     write some references on either side. For example, either list C(switches) in a load balancer, as in
     M(northbound.ovn.load_balancer), or set the C(load_balancer) column of each switch, as in the database.
-  - A document can be partial. Tables, rows, columns and map keys that it does not contain stay unchanged, unless
-    O(exact) or O(prune) is set. The order of lists does not matter.
+  - Tables, rows, columns and map keys that the document does not contain stay unchanged, unless O(exact) or O(prune) is
+    set. The order of lists does not matter.
+  - If the document omits existing rows of O(owner), or entries of a C(vips) or C(records) map that it sets, the task
+    must state what happens to them, or it fails. O(exact=true) removes them, and O(prune=false) keeps them.
   - The document is validated in stages. The task reports all errors of the first failing stage, each with its location
     in the document, and writes nothing.
 author:
@@ -97,6 +99,8 @@ options:
   prune:
     description:
       - Remove rows of O(owner) that the document no longer contains. Unmarked rows and other owners' rows are kept.
+      - Set this option to V(false) for a partial document. If you omit both this option and O(exact), the task fails
+        when the owner has such rows.
       - The task fails if a row to be removed contains another owner's rows, is needed by another owner, or is still
         referenced by the document. For example, you cannot prune a switch in which another owner has ports. The error
         message lists the rows.

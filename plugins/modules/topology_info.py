@@ -68,6 +68,7 @@ EXAMPLES = r"""
   northbound.ovn.topology:
     owner: shop
     adopt: true
+    prune: false
     document: "{{ there.document }}"
 
 - name: Export a single switch

@@ -199,6 +199,7 @@ STOP = [
     "contradicting_rules",
     "drop_rule_skipped",
     "duplicate_address",
+    "health_check_incomplete",
     "match_field_ignored",
     "misspelled_key",
     "name_or_vip_taken",

@@ -97,10 +97,10 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
     What a check refuses may remain if the existing row already has it.
     """
 
-    def attempt(options: dict[str, Any], label: str = "") -> dict[str, Any]:
+    def attempt(options: dict[str, Any], label: str = "", is_remainder: bool = False) -> dict[str, Any]:
         def describe(client: Client, _expected: Optional[ExpectedRows]) -> Desired:
             matches = checked_matches(module.params)
-            wanted = replace(desired(entity, options, matches=matches), label=label)
+            wanted = replace(desired(entity, options, matches=matches), label=label, is_remainder=is_remainder)
             if matches:
                 for error in matches.unsupported(client.schema):
                     raise error
@@ -120,7 +120,7 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
         if remainder is None:
             raise
         options, label = remainder
-        result = attempt(options, label)
+        result = attempt(options, label, is_remainder=True)
         warn(module, [existing_problem(refusal)])
         return result
 

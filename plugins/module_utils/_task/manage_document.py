@@ -171,7 +171,8 @@ def journal_of_site(client: Client, params: dict[str, Any]) -> Journal:
 def _apply(module: AnsibleModule, record: Record) -> dict[str, Any]:
     params = module.params
     content = read(module, params["src"]) if params["src"] else params["document"]
-    document = ParsedDocument(content, params, checked_matches(params))
+    unstated = [option for option in ("exact", "prune") if option not in module.written]
+    document = ParsedDocument(content, {**params, "unstated": unstated}, checked_matches(params))
     options = apply_options(module, record)
 
     with closing(northbound(params)) as client:

@@ -15,7 +15,11 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn import tables
 
 Document = dict[str, Any]
 # These refuse a change, which an unchanged row is not.
-OF_CHANGES = ("type: ovn-northd can no longer apply changes", "health_checks: OVN would no longer check")
+OF_CHANGES = (
+    "type: ovn-northd can no longer apply changes",
+    "health_checks: OVN would no longer check",
+    "needed when a next hop changes",
+)
 # These say nothing about the values that others wrote, or warn about them in other words.
 KEPT = (
     "policies[0]: nexthops",

@@ -13,7 +13,7 @@ from ..._base.ovsdb.schema import Schema, SchemaColumn
 from ..._ovn.tables.columns import EXTERNAL_IDS
 from ..._ovn.tables.daemon_keys import SHARED
 from ..._ovn.tables.declare import Child, Children, Column, Entity, InvalidRow, Parent, Prepare
-from ..rows.desired import Desired
+from ..rows.desired import OTHERS, Desired
 from .owned import is_owned, refuse_owned, refuse_system, shared_column
 from .values import native
 from .where import ref_of
@@ -70,8 +70,9 @@ def values_of(schema: Schema, table: str, given: Mapping[str, Any], option: str)
 
 
 def cleared_maps(values: Mapping[str, Any]) -> frozenset[str]:
-    """Return the columns that a task sets to an empty map."""
-    return frozenset(name for name, value in values.items() if value == {})
+    """Return the map columns that lose all keys that a task does not give."""
+    maps = {name: value for name, value in values.items() if isinstance(value, dict)}
+    return frozenset(name for name, value in maps.items() if not value or (OTHERS, None) in value.items())
 
 
 def _column(schema: Schema, column: SchemaColumn, managed: Container[str], overrule: bool) -> Column:

@@ -20,6 +20,7 @@ from .advice import advice_for, spaces
 from .current import Current
 from .desired import Desired, ListAction, without_removed_entries
 from .expected import ExpectedRows
+from .map_entries import refuse_unlisted_entries
 from .plan import NEW, Plan, plan, with_complete_lists
 from .read import lookalike_warnings, read
 from .refuse import refuse_to_remove, refuse_unusable
@@ -79,6 +80,8 @@ def apply(
 
     def attempt() -> _Attempt:
         current, step = _plan_or_keep(client, desired, present, expected)
+        if present:
+            refuse_unlisted_entries(desired, current.row)
         if step.row:
             current.warnings += advice_for(str(desired), desired, client.schema, step.row, current.row)
         if step.row and not current.row:
@@ -181,6 +184,10 @@ def _plan_checked(
     problems, warnings = problems_and_warnings(client, step.operations, {desired.entity.table})
     refuse_problems(problems, str(desired))
     current.warnings += warnings
+    if desired.entity.table == "Load_Balancer" and current.row and not step.changed:
+        from .health_checks import existing_gaps
+
+        current.warnings += existing_gaps(current.row)
     if present and step.changed:
         _check_addresses(client, desired.entity.table, step, current)
     if present and current.row and step.before.get("name") != step.after.get("name"):

@@ -70,7 +70,7 @@ class _Lists:
         listed = self._desired.children[child.option]
         stored = self._row.children[child.option]
         matched = match(listed, stored, compare.identifies if child.entity.identity else compare.holds)
-        others = [_as_desired(child, row) for row in stored if row not in matched]
+        others = [as_desired(child, row) for row in stored if row not in matched]
         return [*listed, *others] if self._adds else others
 
     def _entries(self, listed: list[Any], stored: list[Any], canonical: Callable[[Any], Iterable[Any]]) -> list[Any]:
@@ -113,7 +113,7 @@ def _can_be_empty(column: Column, key: str) -> bool:
     return True
 
 
-def _as_desired(child: Child, row: StoredRow) -> Desired:
+def as_desired(child: Child, row: StoredRow) -> Desired:
     """Return the description that an existing inline row already matches."""
     entity = child.entity
     columns = {}

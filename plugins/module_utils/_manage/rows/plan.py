@@ -66,11 +66,18 @@ def plan(desired: Desired, current: Current, schema: Schema, present: bool = Tru
 
 def with_complete_lists(desired: Desired, current: Current, schema: Schema) -> Desired:
     """Return the desired row to plan for a task that can add or remove single entries."""
-    if desired.list_action is ListAction.REPLACE or current.row is None:
+    if current.row is None:
         return desired
-    from .list_entries import complete_lists
+    complete = desired
+    if desired.list_action is not ListAction.REPLACE:
+        from .list_entries import complete_lists
 
-    return complete_lists(desired, current, current.row, schema)
+        complete = complete_lists(desired, current, current.row, schema)
+    if desired.entity.table == "Load_Balancer" and desired.entity.identity:  # `row` writes only what it is given
+        from .balancer_leftovers import without_leftovers
+
+        complete = without_leftovers(desired, complete, current.row)
+    return complete
 
 
 class Planner:

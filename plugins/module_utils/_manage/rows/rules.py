@@ -42,7 +42,12 @@ def problems_and_warnings(
     problems = [*unsupported_rows(client, changes), *map(PlanProblem, new_routes)]
     if problems:
         return problems, existing_routes
-    return [], [*existing_routes, *side_effects(client, changes)]
+    warnings = [*existing_routes, *side_effects(client, changes)]
+    if changes.touches("Load_Balancer", "Load_Balancer_Health_Check"):
+        from .health_checks import incomplete_health_checks
+
+        warnings += incomplete_health_checks(client, changes)
+    return [], warnings
 
 
 def refuse_problems(problems: Iterable[PlanProblem], what: str) -> None:

@@ -19,6 +19,7 @@ from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Entity
 from .current import Current
 from .desired import OTHERS, Desired, as_stored, desired, is_whole_map, valid_or_stored, without_removed_entries
+from .map_entries import refuse_unlisted_entries
 from .plan import Plan, Planner, with_complete_lists
 from .read import find
 from .validate import already_invalid
@@ -30,6 +31,7 @@ def changing(client: Client, entity: Entity, arguments: dict[str, Any]) -> Optio
     """Return the options whose values the existing row does not have, with its uuid, and its name for messages.
 
     :return: `None` if there is no such row.
+    :raises Ambiguous: the row has entries that the task does not list, which the returned options no longer show.
     """
     try:
         whole = desired(entity, arguments, native=valid_or_stored)
@@ -38,6 +40,8 @@ def changing(client: Client, entity: Entity, arguments: dict[str, Any]) -> Optio
         return None
     if current.row is None or current.is_replaced:
         return None
+    if arguments.get("list_action") == "replace":
+        refuse_unlisted_entries(whole, current.row)
     options = {parent.option: arguments[parent.option] for parent in entity.parents if arguments.get(parent.option)}
     options["uuid"] = current.row.uuid
     for option, part in _parts(entity, arguments):

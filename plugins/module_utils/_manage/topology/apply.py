@@ -152,7 +152,8 @@ class _Writer:
 
         # every check applies to the whole document and the rows before the task, as without batches
         whole = self._plan_whole(None)
-        without_prune = replace(whole.ownership, prune=False, prunes_later=whole.ownership.prune)
+        prunes_later = whole.ownership.prune
+        without_prune = replace(whole.ownership, prune=False, prunes_later=prunes_later, refuses_unlisted_rows=False)
         transactions = []
         for roots in batches(whole.document, size, self.client.schema):
             attempt = partial(_plan_reliably, self.client, partial(DocumentSource, roots, without_prune))

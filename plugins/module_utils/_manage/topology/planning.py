@@ -16,6 +16,7 @@ from ..._base.text import few
 from ..._ovn.tables.declare import Ref
 from ..rows.current import Current
 from ..rows.expected import ExpectedRows
+from ..rows.map_entries import ENTRY_MAPS
 from ..rows.plan_problem import PlanProblem
 from ..rows.rules import problems_and_warnings, refuse_problems
 from ..rows.templates import missing_variables
@@ -54,6 +55,7 @@ def plan_topology(
     planning.keep_values_of_others()
     if ownership.owner:
         planning.apply_ownership(ownership.owner)
+    planning.settle_unlisted()
     planning.refuse_references_to_pruned_rows()
     planning.plan_rows()
     planning.plan_removals()
@@ -85,6 +87,7 @@ class _Planning:
         self._kinds = by_kind(self._plan.nodes)
         self._pruner: Optional[Pruner] = None
         self._removed: dict[str, PrunedRow] = {}  # by uuid
+        self._unlisted: dict[str, PrunedRow] = {}  # the rows that prune would remove, if the task does not state it
         self._outside_references: dict[tuple[Ref, str], str] = {}  # each with its path
         self._outside_rows: set[tuple[str, str]] = set()  # table and uuid of the rows that they lead to
         self._text_names = TextNames([])
@@ -100,8 +103,9 @@ class _Planning:
         """Find the rows that the document refers to, its own existing rows, and those that prune removes."""
         ownership = self._ownership
         snapshot = Snapshot(self._client, self._current, self._kinds, ownership.owner, ownership.exact, known)
-        if ownership.owner and ownership.prune:  # it reads the owner's rows before all others
-            self._pruner = Pruner(
+        pruner = None
+        if ownership.owner and (ownership.prune or ownership.refuses_unlisted_rows):
+            pruner = Pruner(  # it reads the owner's rows before all others
                 client=self._client,
                 owner=ownership.owner,
                 kinds=self._kinds,
@@ -114,10 +118,14 @@ class _Planning:
         self._find_outside_rows()
         snapshot.locate(self._plan.nodes, self._problems)
         edited = self._find_edited_rows(snapshot)
-        if self._pruner:
-            self._pruner.find()
-            self._pruner.take_out_moved(self._plan)
-            self._removed = self._pruner.removed
+        if pruner and ownership.prune:
+            pruner.find()
+            pruner.take_out_moved(self._plan)
+            self._pruner = pruner
+            self._removed = pruner.removed
+        elif pruner:
+            pruner.find_unlisted()
+            self._unlisted = pruner.removed
         if edited:
             self._current.warnings += edited.warnings(self._removed)
 
@@ -178,6 +186,15 @@ class _Planning:
                 if not node.own:
                     others.update((kind.entity.table, name) for name in node.names)
         return claims_of(self._kinds, others)
+
+    def settle_unlisted(self) -> None:
+        """Decide about the rows and map entries that the document does not list."""
+        if not self._unlisted and not any(kind.entity.table in ENTRY_MAPS for kind in self._kinds):
+            return
+        from .planner.unlisted import refuse_unlisted_rows, settle_entries
+
+        refuse_unlisted_rows(str(self._ownership.owner), self._unlisted.values(), self._problems)
+        settle_entries(self._kinds, self._ownership, self._old_claims, self._problems)
 
     def refuse_references_to_pruned_rows(self) -> None:
         """Report columns and matches that name a row which prune removes."""
@@ -293,6 +310,15 @@ class _Planning:
                 self._problems.add(_path(self._kinds, problem), problem.text)
         self._problems.raise_if_any()
         refuse_problems(broken_rules, "topology")
+        if not self._plan.operations:
+            self._warn_of_existing_gaps()
+
+    def _warn_of_existing_gaps(self) -> None:
+        for node in nodes_of(self._kinds, "Load_Balancer"):
+            if node.row and node.row.children.get("health_checks"):
+                from ..rows.health_checks import existing_gaps
+
+                self._current.warnings += existing_gaps(node.row)
 
     def finish(self) -> TreePlan:
         """Add the last guards and warnings, and return the plan."""

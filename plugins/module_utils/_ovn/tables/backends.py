@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 
 from . import syntax
 from .forms import Form, unless
@@ -30,6 +31,25 @@ def vip(text: str) -> str:
     if not 1 <= int(port) <= 65535:
         raise ValueError(f'"{text}": port {port} must be between 1 and 65535')
     return f"[{address}]:{int(port)}" if ":" in address else f"{address}:{int(port)}"
+
+
+def canonical_vip(text: str) -> str:
+    """Return the canonical form of a stored virtual address, or an invalid one unchanged."""
+    try:
+        return vip(text)
+    except ValueError:
+        return text
+
+
+def mapping_keys(text: str) -> list[str]:
+    """Return the keys that ovn-northd searches in `ip_port_mappings` for the backends of a virtual address."""
+    keys = []
+    for backend in text.split(","):
+        match = _ADDRESS.fullmatch(backend.strip())
+        if match:
+            with suppress(ValueError):  # a template variable, or an address that OVN ignores
+                keys.append(_mapped_address(match[1] or match[3] or match[5] or ""))
+    return keys
 
 
 def _backends(text: str) -> str:

@@ -36,6 +36,16 @@ def check_sessions(option: str, sessions: Iterable[str], nexthops: Iterable[str]
             )
 
 
+def refuse_stale_sessions(option: str, desired: dict[str, Any], current: dict[str, Any], empty: str) -> None:
+    """Refuse a task that removes a next hop, unless it also says which sessions the row has afterward."""
+    if current.get(option) and option not in desired:
+        raise InvalidRow(
+            "needed when a next hop changes, because a session monitors one next hop",
+            option=option,
+            remedy=f"set it for the new next hops, or to {empty} to stop monitoring",
+        )
+
+
 def _check_bfd(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     if (desired.get("min_rx") or 0) < 0:
         raise InvalidRow(

@@ -78,6 +78,10 @@ def missing_options(cidr: str, options: Mapping[str, Any]) -> list[str]:
 def _prepare_dhcp_options(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     options = desired.get("options")
     cidr = desired.get("cidr") or (current or {}).get("cidr")
+    if (
+        current and cidr and (":" in cidr) != (":" in current["cidr"])
+    ):  # the existing options must suit the new IP version
+        options = {**current["options"], **(options or {})}
     if not options or not cidr:
         return
     _refuse_other_family(cidr, options)

@@ -32,13 +32,6 @@ def _is_ipv6(address: str) -> bool:
     return address.count(":") > 1
 
 
-def _canonical_vip(key: str) -> str:
-    try:
-        return backends.vip(key)
-    except ValueError:
-        return key
-
-
 def _check_options(desired: dict[str, Any], current: dict[str, Any] | None) -> None:
     """Refuse contradictory options, and backends without a source address for health checks.
 
@@ -50,7 +43,10 @@ def _check_options(desired: dict[str, Any], current: dict[str, Any] | None) -> N
         raise InvalidRow(
             "affinity_timeout: OVN has no affinity for templates", option="options", remedy="remove it, or template"
         )
-    for address, port in desired.get("ip_port_mappings", {}).items():
+    mappings = desired.get("ip_port_mappings", {})
+    if current and "options" in desired:
+        mappings = {**current.get("ip_port_mappings", {}), **mappings}
+    for address, port in mappings.items():
         if port and ":" not in port and options.get("distributed") != "true":
             raise InvalidRow(
                 f'{address}: "{port}" has no source address for health checks',
@@ -62,7 +58,7 @@ def _check_options(desired: dict[str, Any], current: dict[str, Any] | None) -> N
 def _write_checked_vips(desired: dict[str, Any], current: dict[str, Any], checked: set[str]) -> None:
     """Rewrite existing virtual addresses with a health check in canonical form: ovn-northd compares them as text."""
     for key, targets in current.get("vips", {}).items():
-        address = _canonical_vip(key)
+        address = backends.canonical_vip(key)
         if address != key and address in checked and desired.get("vips") != {}:
             desired["vips"] = {address: targets, **desired.get("vips", {}), key: None}
 
@@ -90,35 +86,17 @@ def _check_backends(vip: str, targets: str | None) -> None:
         raise InvalidRow(f"{vip}: the virtual address and its backends must all be IPv4, or all IPv6", option="vips")
 
 
-def _resulting_vips(desired: dict[str, Any], current: dict[str, Any]) -> set[str]:
-    """Return the virtual addresses that the load balancer has after the task."""
-    if desired.get("vips") == {}:
-        return set()
-    vips = {_canonical_vip(key) for key in current.get("vips", {})}
-    for vip, targets in (desired.get("vips") or {}).items():
-        if targets is None:
-            vips.discard(vip)
-        else:
-            vips.add(vip)
-    return vips
-
-
 def _check_load_balancer(desired: dict[str, Any], current: dict[str, Any] | None, children: Children) -> None:
     existing = current or {}
     for vip, targets in (desired.get("vips") or {}).items():
         _check_backends(vip, targets)
-
-    vips = _resulting_vips(desired, existing)
-    checked = {check["vip"] for check in children.get("health_checks", [])}
-    unknown = checked - vips
-    if unknown:
-        raise InvalidRow(f"{min(unknown)} must be one of vips ({', '.join(sorted(vips))})", option="health_checks")
     _check_options(desired, current)
 
+    checked = {check["vip"] for check in children.get("health_checks", [])}
     if "health_checks" not in children:  # the existing ones remain
         for check in existing.get("health_check", []):
             if isinstance(check, dict):
-                checked.add(_canonical_vip(check["vip"]))
+                checked.add(backends.canonical_vip(check["vip"]))
     _write_checked_vips(desired, existing, checked)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from . import syntax
-from .bfd import BFD_SESSION, check_sessions
+from .bfd import BFD_SESSION, check_sessions, refuse_stale_sessions
 from .columns import EXTERNAL_IDS
 from .declare import Children, Column, Entity, InvalidRow, Likeness, Parent, Ref, Similar
 from .keys import TEMPLATES
@@ -33,7 +33,11 @@ def _check_policy(desired: dict[str, Any], current: dict[str, Any] | None, child
     ):
         if desired.get(option) and action != needed:
             raise InvalidRow(f"only for the action {needed}, not {action}", option=option, remedy="remove it")
+        if old.get(option) and action not in (needed, old["action"]):
+            desired[option] = [] if isinstance(old[option], list) else ""
     if action == "reroute":
+        if set(old.get("nexthops", [])) - set(row.get("nexthops") or []):
+            refuse_stale_sessions("bfd_sessions", desired, old, "[]")
         _check_reroute(row, row.get("nexthops") or [], desired.get("bfd_sessions") or [])
     if action == "jump":
         _check_jump(row)

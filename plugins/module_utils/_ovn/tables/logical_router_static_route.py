@@ -9,8 +9,9 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
+from ..._base.addresses import number_of
 from . import syntax
-from .bfd import BFD_SESSION, check_sessions
+from .bfd import BFD_SESSION, check_sessions, refuse_stale_sessions
 from .columns import EXTERNAL_IDS
 from .declare import Children, Column, Entity, Foreign, InvalidRow, Parent, Similar
 from .router_keys import STATIC_ROUTE
@@ -41,6 +42,8 @@ def _check_route(desired: dict[str, Any], current: dict[str, Any] | None, childr
             option="nexthop",
             remedy="set the address of the next router, or discard",
         )
+    if current and current.get("bfd") and number_of(nexthop) != number_of(current["nexthop"]):
+        refuse_stale_sessions("bfd", desired, current, '""')
     if desired.get("bfd"):
         if nexthop in ("", "discard"):
             raise InvalidRow("only for a route whose nexthop is an address", option="bfd", remedy="remove it")

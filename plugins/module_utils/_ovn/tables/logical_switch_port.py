@@ -44,6 +44,8 @@ def _check_port(desired: dict[str, Any], current: dict[str, Any] | None, childre
             remedy="first remove the port in a task with wait: sb",
         )
     addresses = desired.get("addresses") or []
+    if "addresses" not in desired and current.get("type") == "router":
+        addresses = current.get("addresses", [])
     if "router" in addresses and type_ != "router":
         raise InvalidRow('"router" is only for ports of the type router', option="addresses")
     if len(addresses) > 1 and sum("dynamic" in address.split() for address in addresses) > 1:

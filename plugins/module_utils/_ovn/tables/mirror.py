@@ -33,7 +33,10 @@ def _check_mirror(desired: dict[str, Any], current: dict[str, Any] | None, child
     type_ = row.get("type")
     if type_ is None:
         return
-    if children.get("mirror_rules") and type_ != "lport":
+    rules = children.get("mirror_rules")
+    if rules is None and type_ != old.get("type"):
+        rules = old.get("mirror_rules")
+    if rules and type_ != "lport":
         raise InvalidRow(
             f"only for the type lport, not {type_}",
             option="mirror_rules",

@@ -185,13 +185,6 @@ def _router_port(row: Row) -> Iterator[Diagnostic]:
 def _load_balancer(row: Row) -> Iterator[Diagnostic]:
     yield from _templates(row)
     checked = row.get("health_checks")
-    if checked and not row.get("ip_port_mappings", True):
-        yield Diagnostic(
-            "option_without_effect",
-            "health_checks",
-            "no effect without ip_port_mappings",
-            "set the switch port and a source address for each backend",
-        )
     for reason, key, value in (("SCTP", "protocol", "sctp"), ("templates", "template", "true")):
         if checked and value in (row.get(key), row.get("options", {}).get(key)):
             yield Diagnostic(

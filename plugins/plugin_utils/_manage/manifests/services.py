@@ -17,6 +17,7 @@ from typing import Any, NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.backends import mapping_keys
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import expect
 
 from . import source_ranges
@@ -50,6 +51,11 @@ class _Part(NamedTuple):
 def _vips(fronts: Sequence[Front], node: Optional[str] = None) -> dict[str, str]:
     """Return the backends by virtual address, those of all nodes or of one."""
     return {front.vip: front.targets(node) for front in fronts}
+
+
+def _health_checks(vips: Mapping[str, str], mappings: Mapping[str, Any]) -> list[Row]:
+    """Return the health checks. With one, OVN would send nothing to a backend that is not a switch port."""
+    return [{"vip": vip} for vip, backends in vips.items() if mappings.keys() >= set(mapping_keys(backends))]
 
 
 class Services:
@@ -223,7 +229,7 @@ class Services:
             }
             if checked:
                 balancer["ip_port_mappings"].update(service.probed())
-                balancer["health_checks"] = [{"vip": vip} for vip in part.vips]
+                balancer["health_checks"] = _health_checks(part.vips, balancer["ip_port_mappings"])
             yield balancer
 
     def _choice(self, service: Service, protocol: str) -> Row:

@@ -56,7 +56,7 @@ def test_records_lifecycle(bench: Bench) -> None:
                 changed=False,
             ),
             Step(
-                {"name": "shop", "records": {"11.0.1.10.in-addr.arpa": "Web-1.example.org."}},
+                {"name": "shop", "records": {"11.0.1.10.in-addr.arpa": "Web-1.example.org."}, "list_action": "add"},
                 f"set DNS {row} 'records:\"11.0.1.10.in-addr.arpa\"=web-1.example.org'",
                 row={
                     "records": {
@@ -112,7 +112,7 @@ def test_records_of_other_programs(bench: Bench) -> None:
                 f"set DNS {{DNS}} 'external_ids:{NAME}=web'",
                 row={"name": "web", "external_ids": {"ls_name": "neutron-web"}},
             ),
-            Step({"name": "web", "records": {"www": "10.1.0.11 2001:db8:1::11"}}, changed=False),
+            Step({"name": "web", "records": {"www": "10.1.0.11 2001:db8:1::11", "db": "10.1.0.9"}}, changed=False),
         ],
     )
 
@@ -134,6 +134,7 @@ def test_unusable_records_are_rewritten(bench: Bench) -> None:
                         "web-3": "10.1.0.13,10.1.0.14",
                         "1.in-addr.arpa": "web-3",
                     },
+                    "list_action": "add",
                 },
                 (
                     "remove DNS {DNS} records WEB-1.example.org",
@@ -145,7 +146,7 @@ def test_unusable_records_are_rewritten(bench: Bench) -> None:
             ),
             Step({"name": "shop", "records": {"web-2": None}}, "remove DNS {DNS} records web-2."),
             Step(
-                {"name": "shop", "records": {"other": "10.1.0.9"}},
+                {"name": "shop", "records": {"other": "10.1.0.9"}, "list_action": "add"},
                 "remove DNS {DNS} records other. -- set DNS {DNS} records:other=10.1.0.9",
             ),
         ],

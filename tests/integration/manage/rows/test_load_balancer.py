@@ -28,11 +28,14 @@ def test_load_balancer_lifecycle(bench: Bench) -> None:
                 f"lb-add www {VIP} {BACKENDS} tcp",
                 row={"vips": {VIP: BACKENDS}, "switches": [], "routers": []},
             ),
-            Step({**www, "vips": {"10.9.0.2:53": "10.1.0.11:53"}}, "lb-add www 10.9.0.2:53 10.1.0.11:53"),
+            Step(
+                {**www, "vips": {"10.9.0.2:53": "10.1.0.11:53"}, "list_action": "add"},
+                "lb-add www 10.9.0.2:53 10.1.0.11:53",
+            ),
+            Step({**www, "vips": {"10.9.0.2:53": None}}, "lb-del www 10.9.0.2:53"),
             Step({**www, "vips": {VIP: "10.1.0.11:80"}}, f"--may-exist lb-add www {VIP} 10.1.0.11:80"),
             Step({**www, "vips": {VIP: " 10.1.0.11:080"}}, changed=False),
             Step({**www, "vips": {VIP: ""}}, f"--may-exist lb-add www {VIP} ''"),
-            Step({**www, "vips": {"10.9.0.2:53": None}}, "lb-del www 10.9.0.2:53"),
             Step(
                 {**www, "protocol": "udp", "selection_fields": ["ip_src", "tp_src"]},
                 "set Load_Balancer www protocol=udp selection_fields=ip_src,tp_src",
@@ -90,7 +93,7 @@ def test_create_with_all_options(bench: Bench) -> None:
         "name": "www",
         "vips": {VIP: BACKENDS},
         "protocol": "tcp",
-        "ip_port_mappings": {"10.1.0.11": "web-1:10.1.0.2"},
+        "ip_port_mappings": {"10.1.0.11": "web-1:10.1.0.2", "10.1.0.12": "web-2:10.1.0.2"},
         "health_checks": checks,
         "switches": ["web"],
         "routers": ["edge"],
@@ -105,6 +108,7 @@ def test_create_with_all_options(bench: Bench) -> None:
                 (
                     f"lb-add www {VIP} {BACKENDS} tcp",
                     "set Load_Balancer www 'ip_port_mappings:10.1.0.11=\"web-1:10.1.0.2\"'",
+                    "set Load_Balancer www 'ip_port_mappings:10.1.0.12=\"web-2:10.1.0.2\"'",
                     f"--id=@check {check} -- add Load_Balancer www health_check @check",
                     "ls-lb-add web www -- lr-lb-add edge www",
                 ),
@@ -120,7 +124,7 @@ def test_create_with_all_options(bench: Bench) -> None:
             Step(
                 {
                     "name": "www",
-                    "vips": {"10.9.0.2:80": BACKENDS},
+                    "vips": {VIP: BACKENDS, "10.9.0.2:80": BACKENDS},
                     "health_checks": [{"vip": "10.9.0.2:80"}, {"vip": VIP}],
                 },
                 (
@@ -152,7 +156,7 @@ def test_ipv6(bench: Bench) -> None:
             ),
             Step({"name": "six", "vips": {vip: backends}}, changed=False),
             Step(
-                {"name": "six", "vips": {"2001:db8::2": "2001:db8:1::b"}},
+                {"name": "six", "vips": {"2001:db8::2": "2001:db8:1::b"}, "list_action": "add"},
                 'set Load_Balancer six \'vips:"2001:db8::2"="2001:db8:1::b"\'',
             ),
         ],
@@ -195,13 +199,16 @@ def test_wrong_input(bench: Bench) -> None:
         "health_checks",
         "10.9.0.3:80",
         VIP,
+        code="stopped",
     )
     bench.refused(
         MODULE, {"name": "www", "health_checks": [{"vip": VIP}, {"vip": VIP}]}, "health_checks[1]", VIP, "twice"
     )
     bench.refused(MODULE, {"name": "www", "protocol": "icmp"}, "protocol", "icmp")
     bench.both(f"lb-add there {VIP} {BACKENDS}")
-    bench.refused(MODULE, {"name": "there", "vips": {}, "health_checks": [{"vip": VIP}]}, "health_checks", VIP)
+    bench.refused(
+        MODULE, {"name": "there", "vips": {}, "health_checks": [{"vip": VIP}]}, "health_checks", VIP, code="stopped"
+    )
     if bench.db.schema["version"] == "7.0.0":
         young = "ipv6_src needs OVN 25.03 or newer (schema 7.11.0); this server has 7.0.0"
         bench.refused(

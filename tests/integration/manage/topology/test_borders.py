@@ -97,6 +97,7 @@ def test_owners_share_a_switch(bench: Bench, site: Networks) -> None:
         return {
             "owner": "web",
             "only_own": True,
+            "prune": False,
             "document": {"logical_switches": [switch], "port_groups": [{"name": "mine", "ports": ["vm"]}]},
         }
 
@@ -149,7 +150,7 @@ def test_outside_address_through_a_load_balancer_group(bench: Bench, site: Netwo
         "load_balancer_groups": [{"name": "all", "load_balancer": ["www", "new"]}],
     }
     for document in (changed, added):
-        options = {"owner": "web", "adopt": True, "document": document}
+        options = {"owner": "web", "adopt": True, "prune": False, "document": document}
         bench.refused("topology", options, TAKEN, "of pay", code="conflict")
 
 
@@ -164,7 +165,9 @@ def test_outside_address_of_another_owner(bench: Bench, site: Networks) -> None:
         {"logical_switches": [{"name": "public", "ports": [port]}]},
     ):
         site.refused(team("web", document=document), TAKEN, 'on router "pay" of pay in the physical network "public"')
-        bench.refused("topology", {"owner": "web", "document": document}, TAKEN, "of pay", code="conflict")
+        bench.refused(
+            "topology", {"owner": "web", "prune": False, "document": document}, TAKEN, "of pay", code="conflict"
+        )
     ctl(
         site.nb,
         [
@@ -175,7 +178,9 @@ def test_outside_address_of_another_owner(bench: Bench, site: Networks) -> None:
         ],
     )
     with_more = {"logical_switches": [{"name": "public", "ports": [port, {"name": "other"}]}]}
-    assert site.topology(owner="web", document=with_more)["changed"], "an existing duplicate stops no other change"
+    assert site.topology(owner="web", prune=False, document=with_more)["changed"], (
+        "an existing duplicate stops no other change"
+    )
 
 
 def test_physical_subnet_beside_an_uplink(site: Networks) -> None:
@@ -255,6 +260,7 @@ def test_foreign_rules(bench: Bench, site: Networks) -> None:
     for_the_guest = {**OPEN, "match": 'outport == "guest"'}
     site.topology(
         owner="web",
+        prune=False,
         document={
             "logical_switches": [{"name": "pay-main", "ports": [{"name": "guest"}], "acls": [for_the_guest]}],
             "port_groups": [guest],
@@ -271,7 +277,9 @@ def test_foreign_rules(bench: Bench, site: Networks) -> None:
     )
     ctl(site.nb, ["acl-add public to-lport 3003 ip4 drop"])
     site.topology(
-        owner="web", document={"port_groups": [{"name": "pay_sg_db", "acls": [OPEN]}, {**guest, "acls": [OPEN]}]}
+        owner="web",
+        prune=False,
+        document={"port_groups": [{"name": "pay_sg_db", "acls": [OPEN]}, {**guest, "acls": [OPEN]}]},
     )
     assert rules() == [
         ("debug", "ACL", None),

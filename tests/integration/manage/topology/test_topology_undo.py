@@ -162,7 +162,7 @@ def test_backup_files(bench: Bench, shop: dict[str, Any], directory: Path) -> No
     bench.refused(
         "topology", {**task, "undo": True, "backup_dir": str(directory / "elsewhere")}, "no backup in", str(files[2])
     )
-    apply(bench, {"owner": "../a/b"}, switch("d"), user="eve")
+    apply(bench, {"owner": "../a/b"}, switch("d"), user="eve", prune=False)
     bench.refused("topology", {**task, "undo": True}, "by eve, was made without backup", "`backup: true`")
     (directory / "backups").chmod(0o777)
     bench.refused("topology", {**task, "document": switch("e")}, "backup_dir: other users can write")
@@ -211,7 +211,7 @@ def test_history(bench: Bench, monkeypatch: pytest.MonkeyPatch) -> None:
     for document in (switch(name="old"), {}):
         apply(bench, {"owner": "gone", "prune": True, "backup": False}, document)
     apply(bench, {"owner": "bank"}, switch(name="bank"), user="bob")
-    done = [apply(bench, {"owner": "shop"}, switch(port), comment=f"commit {port}") for port in "abcc"]
+    done = [apply(bench, {"owner": "shop", "prune": False}, switch(port), comment=f"commit {port}") for port in "abcc"]
     changes = bench.module("topology_history_info", {})["changes"]
     assert [(one["owner"], one["user"], one["comment"]) for one in changes] == [
         ("shop", "ada", "commit c"),
@@ -236,7 +236,7 @@ def test_run_plans_again_after_another_of_its_owner(
 
     def interrupted(*arguments: Any) -> None:
         monkeypatch.undo()
-        bench.module("topology", {"owner": "shop", "document": switch(name="other")})
+        bench.module("topology", {"owner": "shop", "prune": False, "document": switch(name="other")})
         review(*arguments)
 
     monkeypatch.setattr(record.Record, "review", interrupted)

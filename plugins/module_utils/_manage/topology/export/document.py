@@ -13,6 +13,7 @@ from ...._base.diagnostic import Diagnostic
 from ...._base.errors import InvalidValue, NotFound
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
+from ...._ovn.tables.check_gaps import check_gaps
 from ...._ovn.tables.columns import JOURNAL_KEY, OWNER_KEY
 from ...._ovn.tables.declare import Column, Ref
 from ...._ovn.tables.named import NAMED
@@ -229,7 +230,7 @@ class Export:
         is_theirs = not kind.inline and self._is_theirs(kind, uuid, values)
         if not is_theirs:
             self._exported[uuid] = kind
-        shown = self._uuid(kind, uuid, alike)
+        shown = self._uuid(kind, uuid, alike or self._has_check_gaps(kind, values))
         shown.update(self._options(kind, values, only_identity=is_theirs))
         if not shown and branch and branch.is_single:  # an empty dictionary would remove the row
             option = next(option for option, column in kind.options.items() if column.name in values)
@@ -239,6 +240,13 @@ class Export:
             return None
         shown.update(branches)
         return shown
+
+    def _has_check_gaps(self, kind: Kind, values: Values) -> bool:
+        """Whether `topology` would refuse to create a load balancer. With its uuid, it counts as restored."""
+        if kind.entity.table != "Load_Balancer":
+            return False
+        checks = self._rows["Load_Balancer_Health_Check"]
+        return bool(check_gaps(values, [checks[uuid]["vip"] for uuid in values["health_check"] if uuid in checks]))
 
     def _plain_port(self, kind: Kind, values: Values) -> Document:
         """Return a port whose columns are its options. Most rows of a large network take this path."""

@@ -11,6 +11,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Container, Iterator
+from dataclasses import replace
 from typing import Any, Optional
 
 from ...._base.ovsdb.changes import uuids_in
@@ -109,7 +110,7 @@ class _Backup(Export):
         self.borrowed: dict[str, Desired] = {}  # what the document sets in rows of others, by uuid
         for node in changed_nodes(plan):
             if node.row and node.written and not node.own:
-                self.borrowed[node.row.uuid] = node.written
+                self.borrowed[node.row.uuid] = replace(node.written, children=node.desired.children)
         super().__init__(client, owner, None, {*self._adopted, *self.borrowed})
         self._claims = claims
         self._changes = {change.uuid: change for change in plan.changes if change.uuid}

@@ -14,9 +14,10 @@ from typing import Any, NamedTuple
 from ...._base.ovsdb.changes import uuids_in
 from ...._ovn.marks import KEYS
 from ...._ovn.tables.named import NAME_KEY
-from ...rows.desired import Desired
+from ...rows.desired import Desired, declared
+from ...rows.map_entries import ENTRY_MAPS
 from ..document.kinds import ATTACHED
-from ..document.nodes import Kinds, Node
+from ..document.nodes import Kinds, Node, nodes_of
 
 _OWN_KEYS = "northbound.ovn:"
 _BGP = frozenset({"dynamic-routing", "dynamic-routing-redistribute", "dynamic-routing-vrf-id", "requested-tnl-key"})
@@ -84,6 +85,13 @@ def column_claim(node: Node, column: str) -> Claim:
     return Claim(node.kind.entity.table, "" if node.parent else node.label, column)
 
 
+def entry_claim(node: Node, key: str) -> Claim:
+    """Return the claim for an entry of `vips` or `records`. Only rows of others need one."""
+    table = node.kind.entity.table
+    name = ENTRY_MAPS[table]
+    return Claim(table, node.label, name, declared(node.kind.entity, name).canonical_key(key))
+
+
 def claims_of(kinds: Kinds, others: Container[tuple[str, str]]) -> Claims:
     """Return the claims of a document.
 
@@ -98,7 +106,16 @@ def claims_of(kinds: Kinds, others: Container[tuple[str, str]]) -> Claims:
             written = node.written
             if written and (written.attachments or not concerned.isdisjoint(written.columns)):
                 claims.update(_keys(node, written), _references(node, written, others))
+    claims.update(_entries(kinds))
     return frozenset(claims)
+
+
+def _entries(kinds: Kinds) -> Iterator[Claim]:
+    for table, name in ENTRY_MAPS.items():
+        for node in nodes_of(kinds, table):
+            if node.written and not node.own:
+                entries = node.written.columns.get(name, {})
+                yield from (entry_claim(node, key) for key, value in entries.items() if value is not None)
 
 
 def _keys(node: Node, written: Desired) -> Iterator[Claim]:

@@ -66,6 +66,8 @@ class Ownership:
         its document lacks, whichever has set them.
     :param open_switches: the names of the peers' switches that may get such references.
     :param open_sets: the names of the peers' address sets in which the owner keeps its public addresses.
+    :param refuses_unlisted_rows: the task does not say whether the owner's rows stay that the document omits.
+    :param refuses_unlisted_entries: the same for the entries of `vips` and `records`.
     :param wording: how messages name the rows and the task.
     """
 
@@ -89,6 +91,8 @@ class Ownership:
     joint_references: Claims = frozenset()
     open_switches: frozenset[str] = frozenset()
     open_sets: frozenset[str] = frozenset()
+    refuses_unlisted_rows: bool = False
+    refuses_unlisted_entries: bool = False
     wording: Wording = field(default_factory=Wording)
 
     @property
@@ -106,7 +110,8 @@ def ownership_of(
 ) -> Ownership:
     """Return the ownership from the options of a module.
 
-    One that has no `prune_limit` only changes a copy, and needs none.
+    One that has no `prune_limit` only changes a copy, and needs none. `unstated` lists those of `exact` and `prune`
+    that the user has omitted.
 
     :param problems: those of the document, after its rows were read.
     """
@@ -120,6 +125,7 @@ def ownership_of(
             option="owner",
             remedy="correct owner, or choose another file",
         )
+    stated = {options[option] for option in ("exact", "prune") if option not in options.get("unstated", ())}
     return Ownership(
         owner,
         prune=options["prune"] or exact,
@@ -133,6 +139,8 @@ def ownership_of(
         restored=restored,
         derived=derived,
         checks_borders=True,
+        refuses_unlisted_rows=not stated and not restored,
+        refuses_unlisted_entries=all(stated) and not exact,
         wording=problems.wording,
     )
 

@@ -114,12 +114,16 @@ class Pruner:
 
     def find(self) -> None:
         """Find the rows to remove, when the existing rows of the document are known."""
-        for nodes in self.kinds.values():
-            self._kept.update({node.row.uuid: node for node in nodes if node.row})
-        self._find_marked()
+        self.find_unlisted()
         if self.exact:
             self._find_moved()
         self._find_abandoned()
+
+    def find_unlisted(self) -> None:
+        """Find only the owner's rows that the document does not have."""
+        for nodes in self.kinds.values():
+            self._kept.update({node.row.uuid: node for node in nodes if node.row})
+        self._find_marked()
         self._find_listed()
 
     def _find_marked(self) -> None:

@@ -22,7 +22,8 @@ Use this page to find the module and options that replace an `ovn-nbctl` or `ovn
 - **A task describes the final state,** so it updates an existing row and needs no `--may-exist` or `--if-exists`.
   `state: absent` removes one row, even where the command can remove all rows.
 - **Maps are merged,** whereas commands such as `lsp-set-options` replace them. Use `null` to remove a key, and `{}` to
-  clear the map. A list replaces the existing list, unless `list_action` is `add` or `remove`.
+  clear the map. A list replaces the existing list, unless `list_action` is `add` or `remove`. To add a virtual
+  address as `lb-add` does, set `list_action: add`.
 - **Rows are identified by name,** by the values that distinguish a rule, or by `uuid`. DHCP options have no name in
   OVN, so the module stores one in `external_ids`. To adopt existing DHCP options, pass their `uuid` once. Do the same
   for a rule whose match begins or ends with a space.

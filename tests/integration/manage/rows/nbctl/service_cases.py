@@ -27,7 +27,11 @@ BALANCERS = Family(
         Case(
             "lb-add www 10.9.0.1 10.1.0.11,10.1.0.12", _www(vips={"10.9.0.1": "10.1.0.11,10.1.0.12"}), differs="default"
         ),
-        Case("lb-add www 10.9.0.2:53 10.1.0.11:53", _www(vips={"10.9.0.2:53": "10.1.0.11:53"}), given=(_WWW,)),
+        Case(
+            "lb-add www 10.9.0.2:53 10.1.0.11:53",
+            _www(vips={"10.9.0.2:53": "10.1.0.11:53"}, list_action="add"),
+            given=(_WWW,),
+        ),
         Case(f"lb-add www {_VIP} ''", _www(vips={_VIP: ""}), differs="default"),
         Case(
             "lb-add www [2001:DB8:0::1]:80 [2001:db8:1:0::b]:80 tcp",
@@ -83,11 +87,12 @@ BALANCERS = Family(
         Case("lr-lb-del edge", _www(routers=[]), given=(*_NETWORK, _WWW, "lr-lb-add edge www")),
         Case("--if-exists lr-lb-del edge www", _www(routers=["edge"], list_action="remove"), given=(*_NETWORK, _WWW)),
         Case(
-            "set Load_Balancer www 'ip_port_mappings:10.1.0.11=\"web-1:10.1.0.2\"' -- --id=@check create "
+            "set Load_Balancer www 'ip_port_mappings:10.1.0.11=\"web-1:10.1.0.2\"' "
+            "'ip_port_mappings:10.1.0.12=\"web-2:10.1.0.2\"' -- --id=@check create "
             f"Load_Balancer_Health_Check vip='\"{_VIP}\"' options:interval=5 -- add Load_Balancer www health_check "
             "@check",
             _www(
-                ip_port_mappings={"10.1.0.11": "web-1:10.1.0.2"},
+                ip_port_mappings={"10.1.0.11": "web-1:10.1.0.2", "10.1.0.12": "web-2:10.1.0.2"},
                 health_checks=[{"vip": _VIP, "options": {"interval": 5}}],
             ),
             given=(_WWW,),
@@ -140,7 +145,15 @@ DNS = Family(
                 "set DNS {DNS} records:web-2.example.org='\"10.1.0.12 2001:db8::12\"' -- add Logical_Switch web "
                 "dns_records {DNS}"
             ),
-            (call("dns", name="names", records={"web-2.example.org": "10.1.0.12 2001:db8::12"}, switches=["web"]),),
+            (
+                call(
+                    "dns",
+                    name="names",
+                    records={"web-2.example.org": "10.1.0.12 2001:db8::12"},
+                    switches=["web"],
+                    list_action="add",
+                ),
+            ),
             given=(
                 "ls-add web",
                 "create DNS records:web-1.example.org=10.1.0.11 'external_ids=\"northbound.ovn:name\"=names'",
