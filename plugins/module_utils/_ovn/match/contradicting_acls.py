@@ -106,7 +106,7 @@ def _contradictions(view: View, acls: list[Row], rivals: list[Row]) -> Iterator[
     if not acls:
         return
 
-    names = set()
+    names: set[str] = set()
     for acl in acls + rivals:
         names.update(name for table, name in sets_in(acl.match) if table == GROUP)
     groups = view.find(GROUP, "name", names)

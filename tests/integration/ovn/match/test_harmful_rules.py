@@ -17,9 +17,7 @@ EITHER_GROUP = "(outport == @web || outport == @spare) && tcp"
 
 @pytest.fixture(name="bench")
 def _bench(bench):
-    bench.db.ctl(
-        *"ls-add web -- lsp-add web web-1 -- lsp-add web web-2 -- ls-add db -- lsp-add db db-1 -- lr-add edge".split()
-    )
+    bench.both("ls-add web", "lsp-add web web-1", "lsp-add web web-2", "ls-add db", "lsp-add db db-1", "lr-add edge")
     groups = {"web": ["web-1"], "spare": ["web-2"], "db": ["db-1"], "empty": []}
     document = {
         "port_groups": [{"name": name, "ports": ports} for name, ports in groups.items()],
