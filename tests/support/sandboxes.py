@@ -26,7 +26,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.san
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.sandbox.site import CompiledSite
 from ansible_collections.northbound.ovn.tests.support.process import run
 from ansible_collections.northbound.ovn.tests.support.programs import CACHE, program_of, schemas, suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import run_accepting
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
 
@@ -49,7 +49,7 @@ def site(release: str, document: dict[str, Any]) -> Iterator[tuple[Daemons, Comp
         run(paths["ovsdb-tool"], "create", northbound, files / "ovn-nb.ovsschema")
         created = CompiledSite(daemons, paths, daemons.folder, str(files / "ovn-sb.ovsschema"), northbound)
         created.client("OVN_Northbound").close()  # wait until it serves
-        run_module("topology", {"remotes": [created.remote], "document": {"nb_global": {}, **document}}, warnings=True)
+        run_accepting("topology", {"remotes": [created.remote], "document": {"nb_global": {}, **document}})
         yield daemons, created
 
 

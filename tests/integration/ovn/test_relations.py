@@ -250,7 +250,8 @@ def test_failure_test(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_address_conflicts(site: Site, switch: str, address: str, holder: str) -> None:
     port = {"name": "rival", "addresses": [f"02:00:00:09:00:01 {address}"]}
     document = {"logical_switches": [{"name": switch, "ports": [port]}]}
-    (warning,) = warning_texts(_run(site, "topology", check=True, document=document))
+    arguments = {"remotes": site.nb.remotes, "document": document}
+    (warning,) = warning_texts(run_module("topology", arguments, check=True, warnings=True, fails="stopped"))
     assert address in warning
     assert holder in warning
 

@@ -8,6 +8,7 @@ tested_elsewhere:
   acl_drops_nothing: tests/integration/ovn/match/test_harmful_rules.py
   contradicting_rules: tests/integration/ovn/match/test_harmful_rules.py
   drop_rule_skipped: tests/integration/ovn/match/test_harmful_rules.py
+  health_check_incomplete: tests/integration/manage/rows/test_load_balancer_checks.py
   match_crashes_ovn: tests/integration/ovn/match/test_harmful_rules.py
   match_field_ignored: tests/integration/ovn/match/test_harmful_rules.py
   similar_row: tests/integration/manage/rows/test_similar_rows.py

@@ -124,6 +124,11 @@ class Judge:
             "prune": True,
             "document": document,
         }
+        result = run_module("topology", args, diff=False, fails=None, warnings=True)
+        if result.get("failure", {}).get("code") != "stopped":
+            return result
+        self.told += warning_texts(result)
+        args["accept_warnings"] = [record["code"] for record in result["diagnostics"]]
         return run_module("topology", args, diff=False, fails=None, warnings=True)
 
     def _accept(self, document: Document) -> tuple[Document, Result]:

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.fields import FIELDS
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import run_accepting
 from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain, wait_for_flows
 from ansible_collections.northbound.ovn.tests.support.traffic.wire import Wire, control
 
@@ -269,7 +269,7 @@ class Selection:
             "address_sets": [{"name": "hosts", "addresses": [_IP, "10.8.0.0/16"]}],
             "logical_switches": [switch],
         }
-        run_module("topology", {"remotes": self.site.nb.remotes, "document": document}, warnings=True)
+        run_accepting("topology", {"remotes": self.site.nb.remotes, "document": document})
         self._wire = Wire({"sink": ovs})
         self._vswitchd = control(ovs.directory)
         self.site.settle_ports(*ports)

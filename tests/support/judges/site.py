@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.generators.topologies import NEIGHBORS, UPSTREAM, ZONE
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import run_accepting
 
 Row = dict[str, Any]
 # ovn-northd only uses the actions that all chassis support.
@@ -87,7 +87,7 @@ def running_site(
             networks = sorted({port["options"]["network_name"] for port in ports if port.get("type") == "localnet"})
             for number, name in enumerate(sorted({*homes.values()}), 1):
                 register_chassis(site, name, number, networks)
-            run_module("topology", {"remotes": site.nb.remotes, "document": document}, warnings=True)
+            run_accepting("topology", {"remotes": site.nb.remotes, "document": document})
             site.settle()
             parents = {
                 port["name"]: port["options"]["virtual-parents"] for port in ports if port.get("type") == "virtual"

@@ -14,7 +14,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import program_of, suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import run_accepting
 
 _SWITCHES = """
 ls-add web
@@ -91,7 +91,7 @@ def site_with(release: str, document: dict[str, Any]) -> Iterator[Site]:
     with TemporaryDirectory(prefix="nb-", dir="/tmp") as directory:
         site = Site(Path(directory), release)
         try:
-            run_module("topology", {"remotes": site.nb.remotes, "document": document}, warnings=True)
+            run_accepting("topology", {"remotes": site.nb.remotes, "document": document})
             site.settle()
             yield site
         finally:

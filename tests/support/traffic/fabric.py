@@ -13,7 +13,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Chassis, Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import run_accepting, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain, wait_for_flows
 from ansible_collections.northbound.ovn.tests.support.traffic.frames import answer, end, ends, packet, vlan_of
@@ -42,7 +42,7 @@ class Fabric:
             self.lines.connect(chassis.ovs, ip, f"{plan.get('physical_network', 'phys')}:br-phys")
         later = [part["document"] for part in plan["later"] if str(part["since"]) <= release]
         for document in (plan["document"], *later):
-            run_module("topology", {"remotes": self.site.nb.remotes, "document": document}, warnings=True)
+            run_accepting("topology", {"remotes": self.site.nb.remotes, "document": document})
         ports: dict[str, Ovsdb] = {
             port: self.site.chassis[name].ovs for name, names in plan["places"].items() for port in names
         }

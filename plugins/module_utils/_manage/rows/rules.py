@@ -9,7 +9,7 @@ do not prevent other changes.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 
 from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Conflict
@@ -42,12 +42,28 @@ def problems_and_warnings(
     problems = [*unsupported_rows(client, changes), *map(PlanProblem, new_routes)]
     if problems:
         return problems, existing_routes
-    warnings = [*existing_routes, *side_effects(client, changes)]
+    warnings = [*existing_routes, *side_effects(client, changes), *_duplicate_claims(client, changes)]
     if changes.touches("Load_Balancer", "Load_Balancer_Health_Check"):
         from .health_checks import incomplete_health_checks
 
         warnings += incomplete_health_checks(client, changes)
     return [], warnings
+
+
+def _duplicate_claims(client: Client, changes: Changes) -> Iterator[Diagnostic]:
+    """Return the warnings about tunnel keys, virtual addresses and DNS names that two rows have."""
+    from ..._ovn.relations import BALANCER_COLUMNS
+    from .side_effects import ROUTER, SWITCH, TUNNEL_KEY, TUNNEL_KEY_COLUMNS
+
+    if any(TUNNEL_KEY in changes.keys_written(table, column) for table, column in TUNNEL_KEY_COLUMNS.items()):
+        from .tunnel_keys import taken_tunnel_keys
+
+        yield from taken_tunnel_keys(client, changes)
+    attaches = changes.writes(SWITCH, "dns_records", *BALANCER_COLUMNS) or changes.writes(ROUTER, *BALANCER_COLUMNS)
+    if attaches or changes.touches("Load_Balancer", "Load_Balancer_Group", "DNS"):
+        from .taken_entries import taken_entries
+
+        yield from taken_entries(client, changes)
 
 
 def refuse_problems(problems: Iterable[PlanProblem], what: str) -> None:

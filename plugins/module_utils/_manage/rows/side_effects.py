@@ -45,7 +45,6 @@ def side_effects(client: Client, changes: Changes) -> list[Diagnostic]:
         *_unsupported_balancers(client, changes),
         *_taken_sources_of_probes(client, changes),
         *_stateful_rules_with_evpn(client, changes),
-        *_duplicate_claims(client, changes),
     ]
 
 
@@ -64,18 +63,6 @@ def with_existing(find: Callable[[View], Findings], view: View) -> list[Diagnost
         return []
     before = find(view.before())
     return sorted(warning._replace(existing=key in before) for key, warning in findings.items())
-
-
-def _duplicate_claims(client: Client, changes: Changes) -> Iterator[Diagnostic]:
-    if any(TUNNEL_KEY in changes.keys_written(table, column) for table, column in TUNNEL_KEY_COLUMNS.items()):
-        from .tunnel_keys import taken_tunnel_keys
-
-        yield from taken_tunnel_keys(client, changes)
-    attaches = changes.writes(SWITCH, "dns_records", *BALANCER_COLUMNS) or changes.writes(ROUTER, *BALANCER_COLUMNS)
-    if attaches or changes.touches("Load_Balancer", "Load_Balancer_Group", "DNS"):
-        from .taken_entries import taken_entries
-
-        yield from taken_entries(client, changes)
 
 
 # -- EVPN --------------------------------------------------------------------------------

@@ -33,7 +33,7 @@ from ansible_collections.northbound.ovn.tests.support.generators.rules import (
 )
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_module
+from ansible_collections.northbound.ovn.tests.support.runner import UNMET, run_accepting, run_module
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace, site_with
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 from hypothesis import HealthCheck, Phase, given, settings
@@ -52,9 +52,7 @@ def _site(request: pytest.FixtureRequest) -> Iterator[Site]:
 
 def apply(site: Site, document: Document) -> None:
     """Make the network equal to the document."""
-    run_module(
-        "topology", {"remotes": site.nb.remotes, "document": document, "owner": "test", "prune": True}, warnings=True
-    )
+    run_accepting("topology", {"remotes": site.nb.remotes, "document": document, "owner": "test", "prune": True})
     site.settle()
 
 

@@ -21,7 +21,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.repor
 from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.tracer import Traced, Tracer
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
-from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.runner import run_accepting
 from ansible_collections.northbound.ovn.tests.support.samples.traced_network import ovn_trace
 
 Row = dict[str, Any]
@@ -96,7 +96,7 @@ NETWORK = {
 @pytest.fixture(name="site", params=suites())
 def _site(request: pytest.FixtureRequest, directory: Path) -> Iterator[Site]:
     site = Site(directory, request.param)
-    run_module("topology", {"remotes": site.nb.remotes, "document": NETWORK}, warnings=True)
+    run_accepting("topology", {"remotes": site.nb.remotes, "document": NETWORK})
     site.settle()
     yield site
     site.stop()
