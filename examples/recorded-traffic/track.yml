@@ -16,5 +16,6 @@
         priority: 0
         match: ip
         action: allow-related
+        additional: true
         state: "{{ state | default('present') }}"
       loop: "{{ switches }}"
