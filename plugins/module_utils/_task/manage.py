@@ -21,7 +21,7 @@ from .._manage.rows.desired import Desired, ListAction, desired
 from .._manage.rows.expected import ExpectedRows
 from .._manage.rows.unchanged import REFUSALS, changing, existing_problem
 from .._ovn.match.columns import has_matches
-from .._ovn.tables.declare import Entity
+from .._ovn.tables.declare import Entity, InvalidRow
 from .match_options import MATCH_SPEC, REFUSE_SPEC, checked_matches
 from .module import (
     ANY_SPEC,
@@ -113,7 +113,7 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
         return attempt(module.params)
     except REFUSALS as refusal:
         removes = module.params.get("state") == "absent" or module.params.get("list_action") == "remove"
-        if refusal.written or removes:
+        if refusal.written or removes or isinstance(refusal, InvalidRow):
             raise
         with closing(client):
             remainder = changing(client, entity, module.params)

@@ -102,12 +102,12 @@ class SimilarRows:
         return rows
 
     def _with_uuids(self, desired: Desired) -> dict[str, Any]:
-        """Return the desired columns, with uuids in the references that identify the row."""
+        """Return the desired columns, with uuids in single references."""
         columns = dict(desired.columns)
-        for option, name in desired.identity.items():
-            ref = desired.entity.column(option).ref
-            if ref:
-                columns[option] = self._uuids.get((ref.table, name), name)
+        for column in desired.entity.columns:
+            name = columns.get(column.name)
+            if column.ref and isinstance(name, str):
+                columns[column.name] = self._uuids.get((column.ref.table, name), name)
         return columns
 
     def _index(self, entity: Entity, equal: tuple[str, ...]) -> dict[Hashable, list[StoredRow]]:

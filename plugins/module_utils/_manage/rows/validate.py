@@ -123,7 +123,7 @@ def completed(desired: Desired, row: Optional[StoredRow], warnings: list[Diagnos
 
     :param row: the current row, if it exists.
     :param warnings: collects the problems that the current row already has, which are not errors.
-    :raises InvalidValue: the rules reject the row.
+    :raises InvalidRow: the rules reject the row, and the current row does not have this problem.
     """
     entity = desired.entity
     if entity.prepare is None:
@@ -141,7 +141,7 @@ def completed(desired: Desired, row: Optional[StoredRow], warnings: list[Diagnos
         entity.prepare(columns, remaining, children)
     except InvalidRow as e:
         if current is None or str(e) not in _earlier_problems(desired, current, children):
-            raise InvalidValue(
+            raise InvalidRow(
                 e.problem, option=e.option, remedy=e.remedy, table=entity.table, object=str(desired)
             ) from e
         warnings.append(already_invalid(e.option or "", e.problem, e.remedy or "").within(str(desired)))

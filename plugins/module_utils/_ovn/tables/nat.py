@@ -120,6 +120,9 @@ NAT = Entity(
         Similar(("logical_ip", "external_ip", "type"), Likeness.NARROWER_NETWORK, unless=_is_for_other_packets),
         Similar(("match", "type", "external_ip", "logical_ip", "gateway_port"), Likeness.NARROWER_MATCH),
         Similar(("logical_ip", "type"), unless=_is_no_second_dnat, on_removal=False),
+        # Rules with address sets have no rivals.
+        Similar(("allowed_ext_ips", "type", "logical_ip"), unless=_is_for_other_packets, on_removal=False),
+        Similar(("exempted_ext_ips", "type", "logical_ip"), unless=_is_for_other_packets, on_removal=False),
     ),
     edits_that_add=("type", "logical_ip", "gateway_port", "match"),
 )

@@ -23,6 +23,7 @@ from ansible_collections.northbound.ovn.tests.support.generators.options import 
 from ansible_collections.northbound.ovn.tests.support.generators.spellings import MATCHES, respelled
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.project.declarations import entities, inline_entities
+from ansible_collections.northbound.ovn.tests.support.rpc import Row
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 from ansible_collections.northbound.ovn.tests.support.samples.referenced_rows import NAMES, TAKEN_ID, build
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
@@ -62,6 +63,15 @@ class Table:
         """Run a task on a new database, and return whether it has succeeded."""
         build(self.bench.db)
         return not self.run(task).get("failed")
+
+    def content(self) -> dict[str, list[Row]]:
+        """Return the database's rows, with the default in each empty column that has one."""
+        tables = self.bench.db.canonical()
+        for row in tables.get(self.entity.table, []):
+            for column in self.entity.columns:
+                if column.empty is not None and row.get(column.name) == []:
+                    row[column.name] = column.empty
+        return tables
 
     def draw(self, data: st.DataObject) -> Task:
         """Return a task that is valid in most cases."""
@@ -159,9 +169,9 @@ def _edit_leaves_nothing(table: Table, data: st.DataObject) -> bool:
             return False
         if table.run(edited).get("failed"):
             continue
-        result = table.bench.db.canonical()
+        result = table.content()
         assert table.start_with(edited), f"only a new database refuses {edited}, after {task}"
-        assert result == table.bench.db.canonical(), f"{option}: {edited}, after {task}"
+        assert result == table.content(), f"{option}: {edited}, after {task}"
     return True
 
 
