@@ -45,7 +45,8 @@ def _check_mirror(desired: dict[str, Any], current: dict[str, Any] | None, child
     if current and all(row[column] == old[column] for column in ("type", "sink", "index")):
         return  # keep values that others wrote, even if they are wrong
     tunnel = type_ in _LARGEST
-    if not tunnel and desired.get("index", _NO_INDEX) not in (_NO_INDEX, old.get("index")):
+    unused_index = None if old.get("type") in _LARGEST else old.get("index")  # others can have written one
+    if not tunnel and desired.get("index", _NO_INDEX) not in (_NO_INDEX, unused_index):
         raise InvalidRow(f"only for the types gre and erspan, not {type_}", option="index", remedy="remove it")
     if current is None or tunnel != (old["type"] in _LARGEST):
         desired.setdefault("index", 0 if tunnel else _NO_INDEX)

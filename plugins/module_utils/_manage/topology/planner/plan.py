@@ -213,7 +213,8 @@ class TreePlanner:
         keys: KeyChanges = {}
         columns = changed(desired, node.suspects, row.values)
         if columns or desired.children:
-            completed(desired, row, [])  # an edit can contradict an option that keeps its value
+            if not node.exact and not self.plan.ownership.restored:
+                completed(desired, row, [])  # an edit can contradict an option that keeps its value
             desired = replace(desired, columns=columns)
             self._refuse_newer(node, desired, row)
             desired = completed(desired, row, self.current.warnings)
