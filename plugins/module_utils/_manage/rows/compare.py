@@ -13,7 +13,7 @@ from ..._ovn.tables.declare import Column, Entity
 from .current import Current, StoredRow
 from .desired import Desired, clearable, declared
 from .other_owners import owner
-from .stored import canonical_or_raw, is_same_match
+from .stored import can_keep_match, canonical_or_raw, is_same_match
 
 Update = dict[str, Any]  # column to its new native value
 KeyChanges = dict[str, "dict[str, Any]"]  # map column to its changed keys, with their new values; None removes a key
@@ -147,7 +147,7 @@ class RowComparison:
             return True
         if column.empty is not None and actual in (None, ""):
             return bool(new == column.empty)
-        return bool(_read(column, actual) == new) or is_same_match(column, new, actual)
+        return bool(_read(column, actual) == new) or can_keep_match(column, new, actual)
 
 
 def _other_spellings(column: Column, wanted: dict[str, Any], actual: dict[str, Any]) -> Iterator[tuple[str, str]]:

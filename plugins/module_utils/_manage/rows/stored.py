@@ -62,6 +62,15 @@ def is_same_match(column: Column, wanted: Any, actual: Any) -> bool:
     return column.match and comparable(column, wanted) == comparable(column, actual)
 
 
+def can_keep_match(column: Column, wanted: Any, actual: Any) -> bool:
+    """Whether a stored match works as well as the wanted spelling."""
+    if not is_same_match(column, wanted, actual):
+        return False
+    from ..._ovn.match.normal_form import ends_in_comment
+
+    return ends_in_comment(wanted or "") or not ends_in_comment(actual or "")
+
+
 def option_of(column: Column, values: Mapping[str, Any]) -> Any:
     """Return the value of an option, given the native values of a row."""
     if column.key:

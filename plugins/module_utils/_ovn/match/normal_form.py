@@ -41,6 +41,11 @@ def normal_form(text: str) -> Hashable:
     return tuple((token.kind, token.value) for token in lexed)
 
 
+def ends_in_comment(text: str) -> bool:
+    """Whether a `//` comment hides the parenthesis that ovn-northd appends to a match, so that OVN skips the rule."""
+    return "//" in text and len(tokens(f"{text})")) == len(tokens(text))
+
+
 def normal_term(node: Node, positive: bool = True) -> Hashable:
     """Return the normal form of a part of a match, or that of its negation."""
     if isinstance(node, Not):

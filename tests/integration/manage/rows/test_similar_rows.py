@@ -66,6 +66,7 @@ STOPPED = [
     ("nat", {**NAT, "type": "dnat_and_snat"}, {"type": "snat"}),
     ("nat", NAT, {"external_ip": "192.0.2.21"}),
     ("nat", SNAT, {"logical_ip": "10.1.0.0/25"}),
+    ("nat", {**SNAT, "allowed_ext_ips": "partners"}, {"external_ip": "192.0.2.21"}),
     ("nat", SNAT, {"external_port_range": "1000-2000"}),
     ("connection", {"target": "ptcp:16641"}, {"target": "pssl:16641:127.0.0.1"}),
 ]
@@ -130,6 +131,7 @@ def _network(bench):
         *"ls-add web -- ls-add app -- pg-add web -- lr-add edge -- lrp-add edge up 02:00:00:00:00:01".split(),
         *("192.0.2.10/24", "2001:db8::10/64"),
     )
+    bench.db.insert("Address_Set", {"name": "partners"})
 
 
 def _edited(options, edit):
@@ -300,6 +302,28 @@ def test_pruned_row_is_no_lookalike(bench, how):
 def test_each_spelling_finds_its_own_row(bench):
     _run(bench, "topology", _document("acl", ACL, ACL | RESPELLED))
     assert {_run(bench, "acl", acl)["uuid"] for acl in (ACL, ACL | RESPELLED)} == _uuids(bench, "acl")
+
+
+@pytest.mark.parametrize("module", ["acl", "topology"])
+def test_spelling_that_ovn_skips_is_corrected(bench, module):
+    """ovn-northd puts the match in parentheses, and the comment hides the closing one."""
+    bench.db.ctl("acl-add", "web", "to-lport", "10", f"{ACL['match']} // office", "allow-related")
+    _run(bench, module, ACL if module == "acl" else _document("acl", ACL))
+    assert bench.db.row("ACL")["match"] == ACL["match"]
+
+
+@pytest.mark.also_on_sid
+def test_mirror_rule_in_another_spelling(bench):
+    def mirror(match):
+        rules = [{"priority": 1, "match": match, "action": "mirror"}]
+        return {"name": "tap", "type": "lport", "filter": "both", "sink": "tap", "mirror_rules": rules}
+
+    if not bench.has("25.09"):
+        bench.refused("mirror", mirror("ip4"), "25.09")
+        return
+    _run(bench, "mirror", mirror("ip4 && tcp"))
+    assert not _run(bench, "mirror", mirror("tcp&&ip4"))["changed"]
+    assert not _run(bench, "topology", _document("mirror", mirror("tcp&&ip4")))["changed"]
 
 
 def test_exact_row_is_found_without_its_siblings(bench):

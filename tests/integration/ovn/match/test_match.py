@@ -167,7 +167,7 @@ def test_port_groups_without_ports(bench: Bench) -> None:
     (warning,) = _warnings(bench, "acl", {**ALLOW, "match": match})
     assert "port group new has no ports" in warning
     rules = [
-        {"direction": "to-lport", "priority": 1, "action": "allow", "match": text}
+        {"direction": "to-lport", "priority": 1000, "action": "allow", "match": text}
         for text in (match, "inport == @new && tcp")
     ]
     cases: list[tuple[dict[str, Any], set[str]]] = [

@@ -104,8 +104,8 @@ def test_empty_value_in_the_identity(bench: Bench) -> None:
         "nat",
         [
             Step({**rule, "gateway_port": "out"}),
-            Step({**rule, "gateway_port": ""}, row={"gateway_port": None}),
-            Step({**rule, "gateway_port": "", "state": "absent"}),
+            Step({**rule, "gateway_port": "", "additional": True}, row={"gateway_port": None}),
+            Step({**rule, "gateway_port": "", "additional": True, "state": "absent"}),
             Step(rule, changed=False, row={"gateway_port": "out"}),
         ],
     )

@@ -321,15 +321,17 @@ def test_discard_routes_are_alone(bench: Bench) -> None:
         "logical_router_static_route", {**discard, "options": {"ecmp_symmetric_reply": True}}, "ecmp_symmetric_reply"
     )
     bench.module("logical_router_static_route", other)
-    bench.refused("logical_router_static_route", discard, "10.9.0.0/16", code="conflict")
+    bench.refused("logical_router_static_route", {**discard, "ecmp": True}, "10.9.0.0/16", code="conflict")
     bench.refused(
         "topology",
         {
+            "owner": "shop",
+            "prune": True,
             "document": {
                 "logical_routers": [
                     {"name": "edge", "static_routes": [{"ip_prefix": "10.9.0.0/16", "nexthop": "discard"}]}
                 ]
-            }
+            },
         },
         "10.9.0.0/16",
     )

@@ -13,6 +13,7 @@ from ...._base.diagnostic import Diagnostic
 from ...._ovn.tables.columns import OWNER_KEY
 from ...rows.current import Current, StoredRow
 from ...rows.similar_rows import SimilarRows, changes_key, key_of, replacing, stays_in_effect
+from ...rows.stored import can_keep_match
 from ..document.kinds import Kind
 from ..document.nodes import Kinds, Node, Problems
 from .snapshot import RowIndex, Snapshot
@@ -75,7 +76,7 @@ class EditedRows:
                 if rows and node.desired.identity["match"]:
                     row = min(rows, key=lambda row: (not self._is_marked(row), row.uuid))
                     found[row.uuid] = node
-                    node.set_column("match", row.values["match"])
+                    _keep_stored_match(node, row)
         self._snapshot.place(found, self._problems)
 
     def _is_marked(self, row: StoredRow) -> bool:
@@ -116,6 +117,11 @@ class EditedRows:
                     lookalikes = similar.beside_new(node.desired)
                 if lookalikes:
                     yield stays_in_effect(node.kind.entity, node.path, lookalikes, _REMEDY)
+
+
+def _keep_stored_match(node: Node, row: StoredRow) -> None:
+    if can_keep_match(node.kind.options["match"], node.desired.columns["match"], row.values["match"]):
+        node.set_column("match", row.values["match"])
 
 
 def _has_edits(siblings: _Siblings) -> bool:
