@@ -16,6 +16,7 @@ from dataclasses import dataclass
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.map_entries import ENTRY_MAPS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import BY_TABLE
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Entity
 from ansible_collections.northbound.ovn.tests.support.generators.documents import as_document
@@ -35,7 +36,6 @@ Task = dict[str, Any]
 MANAGED = [entity for entity in entities() if entity not in inline_entities()]
 NORTHBOUND = [entity for entity in MANAGED if entity.database == "OVN_Northbound"]
 ANY_MATCH = st.sampled_from([spelling for spellings in MATCHES for spelling in spellings])
-ENTRY_MAPS: dict[str, str] = {}
 OTHER_OPTIONS = 2  # that one case edits, besides those that identify the row
 
 

@@ -11,7 +11,7 @@ from ansible_collections.northbound.ovn.tests.support.concurrent_runs import run
 from ansible_collections.northbound.ovn.tests.support.generators.documents import as_document
 from ansible_collections.northbound.ovn.tests.support.project.declarations import entities
 from ansible_collections.northbound.ovn.tests.support.runner import warning_codes
-from ansible_collections.northbound.ovn.tests.support.steps import Step
+from ansible_collections.northbound.ovn.tests.support.steps import Step, ctl
 
 ROUTES = "logical_router_static_route"
 POLICIES = "logical_router_policy"
@@ -127,10 +127,8 @@ def _in_documents(cases):
 
 @pytest.fixture(autouse=True)
 def _network(bench):
-    bench.db.ctl(
-        *"ls-add web -- ls-add app -- pg-add web -- lr-add edge -- lrp-add edge up 02:00:00:00:00:01".split(),
-        *("192.0.2.10/24", "2001:db8::10/64"),
-    )
+    port = "lrp-add edge up 02:00:00:00:00:01 192.0.2.10/24 2001:db8::10/64"
+    ctl(bench.db, [f"ls-add web -- ls-add app -- pg-add web -- lr-add edge -- {port}"])
     bench.db.insert("Address_Set", {"name": "partners"})
 
 
