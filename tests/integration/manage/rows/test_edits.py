@@ -69,7 +69,7 @@ class Table:
         tables = self.bench.db.canonical()
         for row in tables.get(self.entity.table, []):
             for column in self.entity.columns:
-                if column.empty is not None and row.get(column.name) == []:
+                if column.empty is not None and row.get(column.name) in ([], ""):
                     row[column.name] = column.empty
         return tables
 
@@ -105,7 +105,9 @@ class Table:
         generated = values(entity, schema)
         if option not in generated:  # the server lacks the column
             return task
-        new = data.draw((ANY_MATCH if option == "match" else generated[option]).filter(lambda value: value != old))
+        if option == "match":
+            generated[option] = st.sampled_from([spellings[0] for spellings in MATCHES if old not in spellings])
+        new = data.draw(generated[option].filter(lambda value: value != old))
         if isinstance(new, dict) and new and ENTRY_MAPS.get(entity.table) != option:
             new = _merged(entity, option, old or {}, new)
         return {**task, option: new}

@@ -305,7 +305,7 @@ def test_each_spelling_finds_its_own_row(bench):
 @pytest.mark.parametrize("module", ["acl", "topology"])
 def test_spelling_that_ovn_skips_is_corrected(bench, module):
     """ovn-northd puts the match in parentheses, and the comment hides the closing one."""
-    bench.db.ctl("acl-add", "web", "to-lport", "10", f"{ACL['match']} // office", "allow-related")
+    ctl(bench.db, [f"--type=switch acl-add web to-lport 10 '{ACL['match']} // office' allow-related"])
     _run(bench, module, ACL if module == "acl" else _document("acl", ACL))
     assert bench.db.row("ACL")["match"] == ACL["match"]
 
