@@ -21,7 +21,8 @@ breaking_changes:
     the entry.
   - >-
     modules, topology - A task fails if it would leave a value that a new row could not have. Set that option in the same task: ``bfd`` or ``bfd_sessions``
-    with another next hop, ``addresses`` of a port that is no longer a router port, ``mirror_rules`` of a mirror with another type, DHCP ``options`` with
+    with another next hop, ``apply_after_lb`` with another direction,
+    ``addresses`` of a port that is no longer a router port, ``mirror_rules`` of a mirror with another type, DHCP ``options`` with
     another IP version, and the source addresses in ``ip_port_mappings`` without ``distributed``.
 bugfixes:
   - logical_router_policy - Changing ``action`` clears the next hops and other values of the old action, so that the export can be restored.

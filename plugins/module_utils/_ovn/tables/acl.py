@@ -33,7 +33,8 @@ def _check_acl(desired: dict[str, Any], current: dict[str, Any] | None, children
         raise InvalidRow(
             "only for the actions allow and allow-related", option="network_function_group", remedy='set it to ""'
         )
-    if (value("options") or {}).get("apply-after-lb") == "true" and value("direction") != "from-lport":
+    options = {**(current or {}).get("options", {}), **desired.get("options", {})}
+    if options.get("apply-after-lb") == "true" and value("direction") != "from-lport":
         raise InvalidRow("only for the direction from-lport", option="apply_after_lb", remedy="set it to false")
 
 

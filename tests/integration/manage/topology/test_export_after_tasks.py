@@ -15,12 +15,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.apply import apply
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.desired import ListAction, desired
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.export.document import export
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.recreation import recreation_warnings
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.match.task import Matches
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.declare import Entity
 from ansible_collections.northbound.ovn.tests.support.generators.options import identity, options
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.project.declarations import entities, inline_entities
+from ansible_collections.northbound.ovn.tests.support.runner import run_module
 from ansible_collections.northbound.ovn.tests.support.samples.referenced_rows import NAMES, build
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
 from hypothesis import Phase, given, settings
@@ -57,7 +57,9 @@ def test_random_tasks(nb: Ovsdb, entity: Entity) -> None:
             table, name = data.draw(st.sampled_from(REMOVABLE))
             with suppress(TaskError):
                 apply(client, desired(BY_TABLE[table], {"name": name}), present=False, gate=GATE)
-            assert recreation_warnings(client, export(client)) == []
+            document = export(client)
+        nb.wipe()
+        run_module("topology", {"remotes": nb.remotes, "document": document}, warnings=True)
 
     cases()
 
@@ -66,6 +68,14 @@ POLICY = {"router": "edge", "priority": 10, "match": "ip4"}
 REROUTE = {**POLICY, "action": "reroute", "nexthops": ["192.0.2.254"]}
 ROUTE = {"router": "edge", "ip_prefix": "10.9.0.0/16", "nexthop": "192.0.2.254", "bfd": "edge-wan 192.0.2.254"}
 ROUTER_PORT = {"switch": "web", "name": "up", "type": "router", "addresses": ["router"]}
+AFTER_LB = {
+    "switch": "web",
+    "direction": "from-lport",
+    "priority": 1,
+    "match": "ip4",
+    "action": "allow",
+    "apply_after_lb": True,
+}
 LEASES = {"server_id": "10.2.0.1", "server_mac": "02:00:00:00:00:01", "lease_time": 60}
 
 
@@ -76,6 +86,7 @@ LEASES = {"server_id": "10.2.0.1", "server_mac": "02:00:00:00:00:01", "lease_tim
         ("logical_router_policy", {**REROUTE, "bfd_sessions": [ROUTE["bfd"]]}, {"nexthops": ["192.0.2.9"]}, "bfd"),
         ("logical_router_static_route", ROUTE, {"nexthop": "192.0.2.9"}, "bfd"),
         ("logical_router_static_route", ROUTE, {"nexthop": "192.0.2.9", "bfd": ""}, None),
+        ("acl", AFTER_LB, {"direction": "to-lport", "options": {"log-related": False}}, "apply_after_lb"),
         ("logical_switch_port", ROUTER_PORT, {"type": ""}, "addresses"),
         ("dhcp_options", {"name": "app", "cidr": "10.2.0.0/24", "options": LEASES}, {"cidr": "fd00::/64"}, "options"),
     ],

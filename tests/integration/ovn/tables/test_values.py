@@ -14,7 +14,7 @@ MAC = "02:00:00:00:00:01"
 BALANCER = {
     "name": "www",
     "vips": {"[2001:db8::80]:80": "[2001:db8:1::b]:80,[2001:db8:1::c]:80"},
-    "ip_port_mappings": {"[2001:db8:1::b]": "web-1:[2001:db8:1::9]"},
+    "ip_port_mappings": {"[2001:db8:1::c]": "web-1:[2001:db8:1::9]", "[2001:db8:1::b]": "web-1:[2001:db8:1::9]"},
     "health_checks": [{"vip": "[2001:db8::80]:80"}],
 }
 SNAT = {"router": "edge", "type": "snat", "external_ip": "192.0.2.10", "logical_ip": "10.1.0.0/24"}
@@ -302,7 +302,7 @@ def test_documents_take_the_forms_of_modules(bench: Bench) -> None:
 def test_wrong_values_of_existing_rows_in_documents(bench: Bench) -> None:
     def document(interval: object) -> dict[str, Any]:
         check = {"vip": "10.9.0.4:80", "options": {"interval": interval}}
-        return {"load_balancers": [{"name": "www", "vips": {"10.9.0.4:80": "10.1.0.11:80"}, "health_checks": [check]}]}
+        return {"load_balancers": [{"name": "www", "vips": {"10.9.0.4:80": ""}, "health_checks": [check]}]}
 
     bench.module("topology", {"document": document(5)}, warnings=True)
     bench.refused(
