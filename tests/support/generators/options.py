@@ -169,7 +169,11 @@ TOGETHER: dict[str, list[dict[str, Strategy]]] = {
     ],
     "Load_Balancer": [
         {"vips": st.dictionaries(st.sampled_from(["10.1.0.1:80", "10.1.0.2:0443"]), VALID[backends.backends])},
-        {"vips": st.just({"10.1.0.1:080": "10.1.0.2:80"}), "health_checks": st.just([{"vip": "10.1.0.1:80"}])},
+        {
+            "vips": st.just({"10.1.0.1:080": "10.1.0.2:80"}),
+            "health_checks": st.just([{"vip": "10.1.0.1:80"}]),
+            "ip_port_mappings": st.just({"10.1.0.2": "web-1:10.1.0.9"}),
+        },
     ],
     "Logical_Router_Policy": [
         {"action": st.sampled_from(["allow", "drop"])},

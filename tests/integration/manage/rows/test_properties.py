@@ -16,7 +16,7 @@ from contextlib import closing
 from typing import Any
 
 import pytest
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, SchemaMismatch
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Ambiguous, InvalidValue, SchemaMismatch
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.apply import apply
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.rows.desired import desired
@@ -40,7 +40,7 @@ def _each_entity(database: str) -> pytest.MarkDecorator:
 
 each_entity = _each_entity("OVN_Northbound")
 each_ic_entity = _each_entity("OVN_IC_Northbound")
-REFUSALS = (InvalidValue, SchemaMismatch)
+REFUSALS = (Ambiguous, InvalidValue, SchemaMismatch)
 
 
 def _some(cases: Callable[[st.DataObject], None]) -> None:
