@@ -64,6 +64,11 @@ def _warnings(bench: Bench, module: str, args: Row, check: bool = False) -> list
     return bench.accepting(module, args, check=check)
 
 
+def _merging(row: Row) -> Row:
+    """Return a task that keeps the other virtual addresses of its load balancer, as the document does."""
+    return {**row, "list_action": "add"} if "vips" in row else row
+
+
 def _shop(bench: Bench) -> None:
     assert not _warnings(bench, "topology", {"owner": "shop", "document": SHOP})
 
@@ -73,14 +78,14 @@ def _shop(bench: Bench) -> None:
 def test_all_modules_agree(bench: Bench, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     case = CASES["wrong"].get(name) or CASES["right"][name]
     _shop(bench)
-    args = {"owner": "shop", "document": _document(case)}
+    args = {"owner": "shop", "prune": False, "document": _document(case)}
     found = _warnings(bench, "topology", args, check=True)
     assert bool(found) == (name in CASES["wrong"]), found
     assert [word for word in case.get("names", ()) if word not in " ".join(found)] == [], found
     assert len(found) == case.get("warnings", bool(found)), found
     monkeypatch.setattr(addresses, "_LARGE", 0)  # a large document uses the rows that the planner has read
     assert _warnings(bench, "topology", args, check=True) == found
-    assert [text for module, row in _tasks(case) for text in _warnings(bench, module, row)] == (
+    assert [text for module, row in _tasks(case) for text in _warnings(bench, module, _merging(row))] == (
         [] if case.get("beyond_the_switch") else found
     )
     assert bench.module("address_conflict_info", {})["summary"] == found
