@@ -63,7 +63,7 @@ def test_load_balancer_lifecycle(bench: Bench) -> None:
 
 @pytest.mark.slow
 def test_attachments(bench: Bench) -> None:
-    bench.both(f"lb-add www {VIP} {BACKENDS}", f"lb-add other {VIP} {BACKENDS}", "ls-lb-add app other")
+    bench.both(f"lb-add www {VIP} {BACKENDS}", f"lb-add other 10.9.0.2:80 {BACKENDS}", "ls-lb-add app other")
     www = {"name": "www"}
     bench.run(
         MODULE,
