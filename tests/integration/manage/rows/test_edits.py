@@ -24,7 +24,6 @@ from ansible_collections.northbound.ovn.tests.support.generators.options import 
 from ansible_collections.northbound.ovn.tests.support.generators.spellings import MATCHES, respelled
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.project.declarations import entities, inline_entities
-from ansible_collections.northbound.ovn.tests.support.rpc import Row
 from ansible_collections.northbound.ovn.tests.support.runner import Result
 from ansible_collections.northbound.ovn.tests.support.samples.referenced_rows import NAMES, TAKEN_ID, build
 from ansible_collections.northbound.ovn.tests.support.steps import Bench
@@ -64,15 +63,6 @@ class Table:
         build(self.bench.db)
         return not self.run(task).get("failed")
 
-    def content(self) -> dict[str, list[Row]]:
-        """Return the database's rows, with the default in each empty column that has one."""
-        tables = self.bench.db.canonical()
-        for row in tables.get(self.entity.table, []):
-            for column in self.entity.columns:
-                if column.empty is not None and row.get(column.name) in ([], ""):
-                    row[column.name] = column.empty
-        return tables
-
     def draw(self, data: st.DataObject) -> Task:
         """Return a task that is valid in most cases."""
         schema = self.bench.db.schema
@@ -108,6 +98,8 @@ class Table:
         if option == "match":
             generated[option] = st.sampled_from([spellings[0] for spellings in MATCHES if old not in spellings])
         new = data.draw(generated[option].filter(lambda value: value != old))
+        if old in (None, "") and new == entity.column(option).empty:  # an empty column already means this
+            return task
         if isinstance(new, dict) and new and ENTRY_MAPS.get(entity.table) != option:
             new = _merged(entity, option, old or {}, new)
         return {**task, option: new}
@@ -171,9 +163,9 @@ def _edit_leaves_nothing(table: Table, data: st.DataObject) -> bool:
             return False
         if table.run(edited).get("failed"):
             continue
-        result = table.content()
+        result = table.bench.db.canonical()
         assert table.start_with(edited), f"only a new database refuses {edited}, after {task}"
-        assert result == table.content(), f"{option}: {edited}, after {task}"
+        assert result == table.bench.db.canonical(), f"{option}: {edited}, after {task}"
     return True
 
 
