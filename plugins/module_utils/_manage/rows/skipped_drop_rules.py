@@ -24,8 +24,10 @@ from ..._ovn.match.parser import excerpt
 from ..._ovn.match.sender_groups import SenderGroups
 from ..._ovn.match.set_types import needed_kinds
 from ..._ovn.match.task import MONITOR_SET, form_of, group_of, sets_in
-from ..._ovn.match.tree import Expression, Name
+from ..._ovn.match.tree import Expression, Name, Or
 from ..._ovn.match.warnings import mentioned, unmatched_packets
+from ..._ovn.network.names import internal_group_of
+from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.syntax import kind
 from .group_placement import GroupPlacement, needed_groups
 
@@ -166,6 +168,24 @@ def _reasons_in_match(form: str, direction: Optional[str]) -> list[Reason]:
     return [Reason(warning.message, warning.remedy) for warning in warnings]
 
 
+def _relies_on_sender_groups(rule: Row, expression: Expression) -> bool:
+    """Whether a to-lport rule is meant to select senders by their port group, without another rule's help."""
+    groups = sender_groups(expression)
+    if not groups or marks.RULE in rule.external_ids:  # a deny rule has another ACL for the senders' addresses
+        return False
+    if internal_group_of(rule.external_ids.get(OWNER_KEY), groups[0]):  # from the export of a network
+        return False
+    return not _is_for_both_directions(expression)
+
+
+def _is_for_both_directions(expression: Expression) -> bool:
+    """Whether a match has the form `inport == @web || outport == @web`, which Incus writes for either direction."""
+    comparisons = expression.comparisons
+    if not isinstance(expression.tree, Or) or {cmp.field.name for cmp in comparisons} != {"inport", "outport"}:
+        return False
+    return len({cmp.constants for cmp in comparisons}) == 1
+
+
 class _Judge:
     """Finds the reasons why OVN skips some rules in one view."""
 
@@ -196,8 +216,7 @@ class _Judge:
         yield from self._wrong_types(expression)
         if direction:
             yield from self._groups_without_ports(rule)
-        # a network's deny rule has another ACL for the senders on other chassis
-        if direction == "to-lport" and sender_groups(expression) and marks.RULE not in rule.external_ids:
+        if direction == "to-lport" and _relies_on_sender_groups(rule, expression):
             for warning in self._senders.warnings(parsed(rule.match) or expression):
                 yield Reason(warning.message, warning.remedy)
 

@@ -44,7 +44,6 @@ def test_applying_the_same_definition(directory: Path, commit: str) -> None:
         lab = Lab(directory, list(suites())[-1], stack)
         for network in networks:
             task = {"owner": network["definition"]["name"], "document": network["document"], "exact": True}
-            task["accept_warnings"] = ["drop_rule_skipped"]  # a DNS rule of 84bb8c02 held only within one chassis
             run_module("topology", {**task, "remotes": lab.site.nb.remotes}, warnings=True)
         server = boot(lab, "db-1", addresses, "busybox nc -ll -p 7000 -e cat")
         server.until(lambda: ":7000" in server.run("busybox", "netstat", "-ltn"), "listens")

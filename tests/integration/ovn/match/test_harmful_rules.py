@@ -78,6 +78,7 @@ def test_new_drop_rule(bench, options, reason):
         'outport == "not-yet"',
         "ip4.dst == ^variable",
         "ip4 /* $comment */",
+        "inport == @web || outport == @web",
         EITHER_GROUP,
     ],
 )
