@@ -2,8 +2,8 @@
 breaking_changes:
   - >-
     load_balancer, dns, row, topology - A task fails if ``vips`` or ``records`` has entries that the task does not list. Such entries used to stay in effect,
-    even if you had deleted them from the task. To remove them, add ``"*": null`` to the map. If several tasks share the row, set ``list_action: add``, or
-    ``prune: false`` for ``topology``. ``list_action: add`` also keeps an entry's existing backends or addresses.
+    even if you had deleted them from the task. To remove them, add ``"*": null`` to the map. If several tasks share the row, add ``"*": keep``
+    instead. For ``topology``, set ``prune: false``, and for ``row``, set ``list_action: add``.
   - >-
     topology - A task with ``owner`` and without ``exact`` or ``prune`` fails if the owner has rows that the document does not list. To remove them, set
     ``exact: true`` or ``prune: true``. For a partial document, including one that adopts more rows, set ``prune: false``.

@@ -42,8 +42,8 @@ options:
         spaces. The module writes records in this form. If a record that you specify is already stored in another form,
         the module corrects it.
       - >-
-        If the row has records that are not given, the task fails. To remove them, add C("*": null). To keep them, set
-        O(list_action=add), which also keeps the existing addresses of the given ones.
+        If the row has records that are not given, the task fails. To remove them, add C("*": null). To keep them, add
+        C("*": keep). O(list_action=add) keeps them too, and also the existing addresses of the given ones.
       - The value V(null) removes a record. A task that only removes records keeps the others.
     type: dict
   options:
@@ -81,12 +81,12 @@ EXAMPLES = r"""
       11.0.1.10.in-addr.arpa: web-1.example.org
     switches: [web]
 
-- name: Add a DNS record and keep the others
+- name: Set one DNS record and keep the others
   northbound.ovn.dns:
     name: shop
     records:
       web-3.example.org: 10.1.0.13
-    list_action: add
+      "*": keep
 
 - name: Change one DNS record and remove all others
   northbound.ovn.dns:

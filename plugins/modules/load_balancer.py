@@ -42,7 +42,8 @@ options:
         has one. Write IPv6 addresses with a port in brackets.
       - >-
         If the load balancer has virtual addresses that are not given, the task fails. To remove them, add
-        C("*": null). To keep them, set O(list_action=add), which also keeps the existing backends of the given ones.
+        C("*": null). To keep them, add C("*": keep). O(list_action=add) keeps them too, and also the existing backends
+        of the given ones.
       - The value V(null) removes a virtual address with its health check. A task that only removes virtual addresses
         keeps the others. An empty string removes the backends of a virtual address.
       - The virtual address must not be in the network of a switch that the load balancer is attached to.

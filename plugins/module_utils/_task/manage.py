@@ -19,6 +19,7 @@ from .._base.ovsdb.client import Client
 from .._manage.rows.apply import apply
 from .._manage.rows.desired import Desired, ListAction, desired
 from .._manage.rows.expected import ExpectedRows
+from .._manage.rows.map_entries import without_keep
 from .._manage.rows.unchanged import REFUSALS, changing, existing_problem
 from .._ovn.match.columns import has_matches
 from .._ovn.tables.declare import Entity, InvalidRow
@@ -97,10 +98,10 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
     What a check refuses may remain if the existing row already has it.
     """
 
-    def attempt(options: dict[str, Any], label: str = "", is_remainder: bool = False) -> dict[str, Any]:
+    def attempt(options: dict[str, Any], keeps_entries: bool, label: str = "") -> dict[str, Any]:
         def describe(client: Client, _expected: Optional[ExpectedRows]) -> Desired:
             matches = checked_matches(module.params)
-            wanted = replace(desired(entity, options, matches=matches), label=label, is_remainder=is_remainder)
+            wanted = replace(desired(entity, options, matches=matches), label=label, keeps_entries=keeps_entries)
             if matches:
                 for error in matches.unsupported(client.schema):
                     raise error
@@ -109,18 +110,19 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
 
         return manage(module, client, describe)
 
+    given, keeps_entries = without_keep(entity, module.params)
     try:
-        return attempt(module.params)
+        return attempt(given, keeps_entries)
     except REFUSALS as refusal:
         removes = module.params.get("state") == "absent" or module.params.get("list_action") == "remove"
         if refusal.written or removes or isinstance(refusal, InvalidRow):
             raise
         with closing(client):
-            remainder = changing(client, entity, module.params)
+            remainder = changing(client, entity, given, keeps_entries)
         if remainder is None:
             raise
         options, label = remainder
-        result = attempt(options, label, is_remainder=True)
+        result = attempt(options, keeps_entries=True, label=label)  # it omits the unchanged entries
         warn(module, [existing_problem(refusal)])
         return result
 

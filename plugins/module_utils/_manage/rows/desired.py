@@ -51,7 +51,7 @@ class Desired:
     :param label: the row's name in messages; by default derived from its identity.
     :param list_action: applies to the lists in `columns`, `children` and `attachments`.
     :param additional: the user wants the row in addition to similar ones.
-    :param is_remainder: it has only the values of a task that the existing row lacks.
+    :param keeps_entries: the entries of `vips` or `records` that it does not list are meant to stay.
     """
 
     entity: Entity
@@ -67,7 +67,7 @@ class Desired:
     label: str = ""
     list_action: ListAction = ListAction.REPLACE
     additional: bool = False
-    is_remainder: bool = False
+    keeps_entries: bool = False
 
     @property
     def is_unique(self) -> bool:

@@ -27,7 +27,9 @@ from .validate import already_invalid
 REFUSALS = (InvalidValue, SchemaMismatch, NotFound, Conflict)  # the errors with which checks refuse a row
 
 
-def changing(client: Client, entity: Entity, arguments: dict[str, Any]) -> Optional[tuple[dict[str, Any], str]]:
+def changing(
+    client: Client, entity: Entity, arguments: dict[str, Any], keeps_entries: bool
+) -> Optional[tuple[dict[str, Any], str]]:
     """Return the options whose values the existing row does not have, with its uuid, and its name for messages.
 
     :return: `None` if there is no such row.
@@ -40,7 +42,7 @@ def changing(client: Client, entity: Entity, arguments: dict[str, Any]) -> Optio
         return None
     if current.row is None or current.is_replaced:
         return None
-    if arguments.get("list_action") == "replace":
+    if arguments.get("list_action") == "replace" and not keeps_entries:
         refuse_unlisted_entries(whole, current.row)
     options = {parent.option: arguments[parent.option] for parent in entity.parents if arguments.get(parent.option)}
     options["uuid"] = current.row.uuid

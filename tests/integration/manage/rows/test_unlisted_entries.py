@@ -39,6 +39,17 @@ def test_single_table_module(bench: Bench, module: str, table: str, column: str,
     assert _stored(bench, table, column) == kept
 
 
+@each_map
+def test_tasks_share_a_row(bench: Bench, module: str, table: str, column: str, kept: Map, other: Map) -> None:
+    bench.module(module, {"name": "a", column: other})
+    bench.refused(module, {"name": "a", column: kept}, '"*": keep')
+    bench.module(module, {"name": "a", column: {**kept, "*": "keep"}})
+    edited = {key: value.replace(".11", ".77") for key, value in kept.items()}
+    bench.module(module, {"name": "a", column: {**edited, "*": "keep"}})
+    assert not bench.module(module, {"name": "a", column: {"*": "keep"}})["changed"]
+    assert _stored(bench, table, column) == edited | other
+
+
 def test_row_with_an_invalid_entry(bench: Bench) -> None:
     bench.db.ctl("create", "Load_Balancer", "name=a", "vips:www=x", "vips:10.9.0.1=10.1.0.1", "vips:10.9.0.2=10.1.0.2")
     vips = {"www": "x", "10.9.0.1": "10.1.0.7"}
