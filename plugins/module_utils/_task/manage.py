@@ -20,7 +20,7 @@ from .._manage.rows.apply import apply
 from .._manage.rows.desired import Desired, ListAction, desired
 from .._manage.rows.expected import ExpectedRows
 from .._manage.rows.map_entries import without_keep
-from .._manage.rows.unchanged import REFUSALS, changing, existing_problem
+from .._manage.rows.refuse import REFUSALS
 from .._ovn.match.columns import has_matches
 from .._ovn.tables.declare import Entity, InvalidRow
 from .match_options import MATCH_SPEC, REFUSE_SPEC, checked_matches
@@ -117,6 +117,8 @@ def _manage_options(module: AnsibleModule, client: Client, entity: Entity) -> di
         removes = module.params.get("state") == "absent" or module.params.get("list_action") == "remove"
         if refusal.written or removes or isinstance(refusal, InvalidRow):
             raise
+        from .._manage.rows.unchanged import changing, existing_problem
+
         with closing(client):
             remainder = changing(client, entity, given, keeps_entries)
         if remainder is None:

@@ -23,9 +23,8 @@ from .expected import ExpectedRows
 from .map_entries import refuse_unlisted_entries
 from .plan import NEW, Plan, plan, with_complete_lists
 from .read import lookalike_warnings, read
-from .refuse import refuse_to_remove, refuse_unusable
+from .refuse import REFUSALS, refuse_to_remove, refuse_unusable
 from .rules import problems_and_warnings, refuse_problems
-from .unchanged import REFUSALS, existing_problem, unchanged
 
 
 @dataclass
@@ -157,6 +156,8 @@ def _plan_or_keep(
     try:
         return _plan_checked(client, desired, present, expected)
     except REFUSALS as refusal:
+        from .unchanged import existing_problem, unchanged
+
         existing = unchanged(client, desired) if present else None
         if existing is None:
             raise

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from ..._base.errors import Conflict, ConstraintViolation, ReferentialViolation
+from ..._base.errors import Conflict, ConstraintViolation, InvalidValue, NotFound, ReferentialViolation, SchemaMismatch
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema, SchemaColumn
@@ -19,6 +19,8 @@ from .names import name_of, naming
 from .parents import held_by
 from .templates import missing_variables
 from .validate import second_row
+
+REFUSALS = (InvalidValue, SchemaMismatch, NotFound, Conflict)  # the errors with which checks refuse a row
 
 
 def refuse_unusable(client: Client, desired: Desired, current: Current) -> None:

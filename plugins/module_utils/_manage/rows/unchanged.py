@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from typing import Any, Optional
 
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import Conflict, InvalidValue, NotFound, SchemaMismatch, TaskError
+from ..._base.errors import TaskError
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Entity
@@ -23,8 +23,6 @@ from .map_entries import refuse_unlisted_entries
 from .plan import Plan, Planner, with_complete_lists
 from .read import find
 from .validate import already_invalid
-
-REFUSALS = (InvalidValue, SchemaMismatch, NotFound, Conflict)  # the errors with which checks refuse a row
 
 
 def changing(

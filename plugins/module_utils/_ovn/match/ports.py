@@ -11,7 +11,6 @@ from ..._base.diagnostic import SHOWN, Diagnostic
 from ..._base.ovsdb.client import MANY, Client, Select
 from ..tables.nearest import suggestion
 from .lexer import strings_in
-from .parser import excerpt
 
 _GATEWAY = "cr-"  # the prefix of the name that the gateway of a router port has
 _TABLES = ("Logical_Router_Port", "Logical_Switch_Port")  # the smaller one first
@@ -41,6 +40,8 @@ class NamedPorts:
             missing = _not_among(missing, _names(client, _selects(table, wanted)))
             if not missing:
                 return []
+
+        from .parser import excerpt
 
         known = [*created, *_names(client, [Select(table, (), ("name",)) for table in _TABLES])]
         warnings = []

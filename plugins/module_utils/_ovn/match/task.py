@@ -15,15 +15,11 @@ from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.schema import Schema
 from ..tables.declare import Column, Entity
 from ..tables.releases import needs, release
-from .check import check
 from .fields import Field
 from .lexer import GROUP, SET
-from .locality import sender_groups
-from .parser import excerpt
 from .ports import NamedPorts
 from .set_types import SetTypes
 from .tree import Expression
-from .warnings import mentioned, needing_ports, warnings
 
 _SETS, _GROUPS = "Address_Set", "Port_Group"
 _KINDS = {_SETS: "address set", _GROUPS: "port group"}
@@ -81,6 +77,11 @@ class Matches:
         form = form_of(text), direction, in_router
         if form in self._good:
             return
+        from .check import check  # a task without matches need not compile the parser
+        from .locality import sender_groups
+        from .parser import excerpt
+        from .warnings import mentioned, needing_ports, warnings
+
         try:
             expression = check(text)
         except ValueError as e:
