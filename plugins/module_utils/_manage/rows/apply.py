@@ -22,7 +22,7 @@ from .desired import Desired, ListAction, without_removed_entries
 from .expected import ExpectedRows
 from .map_entries import refuse_unlisted_entries
 from .plan import NEW, Plan, plan, with_complete_lists
-from .read import lookalike_warnings, read
+from .read import read
 from .refuse import REFUSALS, refuse_to_remove, refuse_unusable
 from .rules import problems_and_warnings, refuse_problems
 
@@ -195,7 +195,9 @@ def _plan_checked(
         from .removal import check_rename
 
         check_rename(client, desired, current)
-    if present and step.changed:
+    if present and step.changed and desired.entity.similar:
+        from .lookalikes import lookalike_warnings
+
         current.warnings += lookalike_warnings(client, desired, current)
     return current, step
 

@@ -7,10 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
-from itertools import chain
-from typing import TYPE_CHECKING, Any, Optional
+from typing import Optional
 
-from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Ambiguous, Conflict, NotFound
 from ..._base.ovsdb.changes import uuids_in
 from ..._base.ovsdb.client import Client, Select
@@ -18,22 +16,15 @@ from ..._base.ovsdb.query import by_uuid
 from ..._base.ovsdb.schema import Schema
 from ..._ovn.tables.declare import Attachment, Child, Entity, Parent, Ref
 from .current import Current, StoredRow
-from .desired import Desired, ListAction, within
+from .desired import Desired, within
 from .expected import ExpectedRows
 from .names import WireRow, lookup, name_of, names_in, names_of, naming_selects, references, uuids_of
 from .other_owners import is_ignored
-from .parents import held_by, holding, places
-from .stored import canonical_or_raw, columns_of, conditions, is_same_match, referred, row_of
+from .parents import holding, places
+from .siblings import read_siblings, whole_rows
+from .stored import canonical_or_raw, conditions, is_same_match, referred, row_of
 from .text_names import TextNames, text_references
 from .validate import check_choices, check_release
-
-if TYPE_CHECKING:
-    from .similar_rows import SimilarRows
-
-_REMEDY = (
-    "To change that row, run the task once with its uuid. To remove it, give its uuid and state: absent. "
-    "If you want both rows, set additional: true"
-)
 
 
 def read(client: Client, desired: Desired, present: bool = True, expected: Optional[ExpectedRows] = None) -> Current:
@@ -104,12 +95,12 @@ def find(
         )
     if rows:
         current.row = row_of(desired.entity, rows[0], schema)
-    elif present:
-        _find_replaced(client, desired, current)
-    elif _minds_similar_rows(desired):
-        _refuse_lookalikes(client, desired, current)
+    elif desired.entity.similar:
+        _find_similar(client, desired, current, present)
     if current.row:
         _read_around(client, desired, current, current.row)
+    elif present:
+        _refuse_rival(client, desired, current.siblings or [], current)
     return current
 
 
@@ -120,10 +111,10 @@ def _candidates(client: Client, desired: Desired, current: Current) -> list[Wire
     """
     schema = client.schema
     if _needs_siblings(desired):
-        _read_siblings(client, desired, current)
+        read_siblings(client, desired, current)
     if current.siblings is not None:
         return _fitting(desired, current.siblings, current, schema)
-    select = _whole_rows(desired.entity, conditions(desired, schema), schema)
+    select = whole_rows(desired.entity, conditions(desired, schema), schema)
     (rows,) = client.select(select)
     current.found = _only_uuids(select, rows)
     fitting = _fitting(desired, rows, current, schema)
@@ -138,80 +129,22 @@ def _candidates(client: Client, desired: Desired, current: Current) -> list[Wire
 def _in_other_spelling(client: Client, desired: Desired, current: Current) -> list[WireRow]:
     """Search the parent's rows for a match that the server has not found as text."""
     search = current.found
-    _read_siblings(client, desired, current)
+    read_siblings(client, desired, current)
     fitting = _fitting(desired, current.siblings or [], current, client.schema)
     if desired.additional or not desired.columns.get("name"):
         current.found = search  # only a name must be unique among all siblings, so other new rows are no conflict
     return fitting
 
 
-def _minds_similar_rows(desired: Desired) -> bool:
-    if desired.uuid or desired.additional or desired.list_action is ListAction.REMOVE:
-        return False
-    return bool(desired.entity.similar)
+def _find_similar(client: Client, desired: Desired, current: Current, present: bool) -> None:
+    """Store the row that an edited task replaces in `current`, or refuse to overlook the row to remove."""
+    from .lookalikes import refuse_lookalikes, replaced_row
 
-
-def _similar_rows(client: Client, desired: Desired, current: Current) -> SimilarRows:
-    """Read the rows of the parent, or of a table without parents."""
-    from .similar_rows import SimilarRows
-
-    entity = desired.entity
-    _read_siblings(client, desired, current)
-    wires = current.siblings or []
-    if not entity.parents:
-        (wires,) = client.select(_whole_rows(entity, (), client.schema))
-    return SimilarRows([row_of(entity, wire, client.schema) for wire in wires], current.uuids)
-
-
-def _find_replaced(client: Client, desired: Desired, current: Current) -> None:
-    """Store the row that an edited task replaces in `current`. Without one, refuse a rival of the new row."""
-    if desired.entity.key and _minds_similar_rows(desired):
-        current.row = _similar_rows(client, desired, current).replaced(desired)
+    if present:
+        current.row = replaced_row(client, desired, current)
         current.is_replaced = current.row is not None
-    if current.siblings and not current.row:
-        _refuse_rival(client, desired, current.siblings, current)
-
-
-def _refuse_lookalikes(client: Client, desired: Desired, current: Current) -> None:
-    """Refuse to report that a row is absent if the task probably means another one."""
-    from .similar_rows import not_removed
-
-    lookalikes = _similar_rows(client, desired, current).instead_of_missing(desired)
-    if lookalikes:
-        raise not_removed(desired, lookalikes)
-
-
-def lookalike_warnings(client: Client, desired: Desired, current: Current) -> list[Diagnostic]:
-    """Return the warning about the rows that a change was probably meant to replace."""
-    if not _minds_similar_rows(desired):
-        return []
-    from .similar_rows import changes_key, stays_in_effect
-
-    if current.row is None:
-        lookalikes = _similar_rows(client, desired, current).beside_new(desired)
-    elif changes_key(desired, current.row):
-        lookalikes = _similar_rows(client, desired, current).beside_existing(desired, current.row)
     else:
-        return []
-    return [stays_in_effect(desired.entity, str(desired), lookalikes, _REMEDY)] if lookalikes else []
-
-
-def _read_siblings(client: Client, desired: Desired, current: Current) -> None:
-    """Store all rows of the parent in `current`, if there is a parent."""
-    if not desired.parent or not current.parent or current.siblings is not None:
-        return
-    parent, _name = desired.parent
-    select = Select(parent.table, by_uuid(current.parent), (parent.column,))
-    (parents,) = client.select(select)
-    current.found = (select, parents)
-    uuids = held_by(parent, parents, client.schema)
-    selects = [_whole_rows(desired.entity, by_uuid(uuid), client.schema) for uuid in uuids]
-    current.siblings = list(chain.from_iterable(client.select(*selects)))
-
-
-def _whole_rows(entity: Entity, where: Iterable[tuple[str, str, Any]], schema: Schema) -> Select:
-    """Return the select for rows with all declared columns."""
-    return Select(entity.table, tuple(where), ("_uuid", *columns_of(entity, schema)))
+        refuse_lookalikes(client, desired, current)
 
 
 def _only_uuids(select: Select, rows: list[WireRow]) -> tuple[Select, list[WireRow]]:
@@ -229,7 +162,7 @@ def _fitting(desired: Desired, rows: list[WireRow], current: Current, schema: Sc
 def _refuse_rival(client: Client, desired: Desired, siblings: list[WireRow], current: Current) -> None:
     """Refuse a new row if a sibling has values that must be unique for OVN."""
     entity = desired.entity
-    unique_values = entity.rivals(desired.columns) if entity.rivals else {}
+    unique_values = entity.rivals(desired.columns) if entity.rivals and siblings else {}
     if not unique_values:
         return
     rival = replace(desired, identity=unique_values)
@@ -316,7 +249,7 @@ def _read_shared(client: Client, desired: Desired, current: Current) -> None:
         if child.shared:
             with within(child.option):
                 for row in desired.children.get(child.option, []):
-                    searches.append((child, _whole_rows(child.entity, conditions(row, schema), schema)))
+                    searches.append((child, whole_rows(child.entity, conditions(row, schema), schema)))
     targets: list[tuple[Ref, str]] = []
     for (child, select), wires in zip(searches, client.select(*(select for _child, select in searches))):
         current.looked_up.append(_only_uuids(select, wires))
@@ -367,7 +300,7 @@ def _selects_of_children(entity: Entity, row: StoredRow, schema: Schema) -> list
     selects = []
     for child in entity.children:
         for uuid in uuids_in(row.values.get(child.column)):
-            selects.append((child, _whole_rows(child.entity, by_uuid(uuid), schema)))
+            selects.append((child, whole_rows(child.entity, by_uuid(uuid), schema)))
     return selects
 
 
