@@ -6,4 +6,5 @@ breaking_changes:
     must win a higher priority.
   - A task stops if it writes a match with ``ip.dscp`` or ``ip.ecn`` (``match_field_ignored``), or a drop rule for packets that OVN always allows
     (``acl_drops_nothing``). Remove the term or the rule.
+  - A match that ends in a ``//`` comment is an error, because OVN skips its rule. Write the comment as ``/* ... */``.
   - A match that crashes a daemon is an error (``match_crashes_ovn``). Remove the term, or set ``check_match=false`` if your OVN release has a fix.

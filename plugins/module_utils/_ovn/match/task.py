@@ -27,6 +27,7 @@ _TABLES = {SET: _SETS, GROUP: _GROUPS}
 _OF_ROUTERS = ("Logical_Router_Policy", "NAT")
 _GROUP_SETS = ("_ip4", "_ip6")  # suffixes of the address sets that OVN creates for each port group
 MONITOR_SET = "svc_monitor_mac"  # ovn-northd creates this set in the Southbound
+_FINAL_COMMENT = "the // comment would hide what ovn-northd appends, so OVN skips the rule; write /* ... */ instead"
 _SINGLY = 16  # up to this number of names, each gets its own select
 _SET_OR_GROUP = re.compile(r"([$@])([A-Za-z_.][A-Za-z_.0-9]*)")
 
@@ -79,11 +80,14 @@ class Matches:
             return
         from .check import check  # a task without matches need not compile the parser
         from .locality import sender_groups
+        from .normal_form import ends_in_comment
         from .parser import excerpt
         from .warnings import mentioned, needing_ports, warnings
 
         try:
             expression = check(text)
+            if ends_in_comment(text):
+                raise ValueError(f'"{excerpt(text)}": {_FINAL_COMMENT}')
         except ValueError as e:
             problem = f"{key}: {e}" if key else str(e)
             raise InvalidValue(

@@ -86,6 +86,12 @@ def test_drop_rule_that_works(bench, match):
     writes(bench, "acl", {**ACL, "match": match})
 
 
+def test_match_that_ends_in_a_comment(bench):
+    bench.refused("acl", {**ACL, "match": "tcp.dst == 22 // ssh"}, "/* ... */")
+    bench.refused("topology", in_document({**RULE, "match": "tcp.dst == 22 // ssh\n"}), "/* ... */")
+    writes(bench, "acl", {**ACL, "match": "tcp.dst == 22 // ssh\n && ip4"})
+
+
 def test_routing_policy(bench):
     stops(bench, "logical_router_policy", {**POLICY, "match": "ip4.src == $admin"}, SKIPPED, "of router edge")
     stops(bench, "logical_router_policy", {**POLICY, "match": "inport == @web"}, SKIPPED, "do not know port groups")
