@@ -44,8 +44,7 @@ options:
   match:
     description:
       - Match expression in ovn-sb(5) syntax, for instance V(ip4.src == 10.1.0.0/24). Required unless O(uuid) is given.
-      - The string is compared literally, except for leading and trailing spaces. A different spelling of the same
-        expression counts as a different policy.
+      - Matches are compared as expressions, so another spelling identifies the same row.
     type: str
   chain:
     description:

@@ -76,7 +76,7 @@ options:
       match:
         description:
           - Match expression in ovn-sb(5) syntax, for instance V(tcp.dst == 443).
-          - The string is compared literally, except for leading and trailing spaces.
+          - Matches are compared as expressions, so another spelling identifies the same row.
         type: str
         required: true
       action:

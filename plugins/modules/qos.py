@@ -50,8 +50,7 @@ options:
       - Expression that packets must match, in the syntax of ovn-sb(5), for instance V(inport == "web-1" && ip4).
         Required unless O(uuid) is given.
       - C(outport) can only be used with V(to-lport).
-      - The string is compared literally, except for leading and trailing spaces. A different spelling of the same
-        expression counts as a different rule.
+      - Matches are compared as expressions, so another spelling identifies the same row.
     type: str
   action:
     description:

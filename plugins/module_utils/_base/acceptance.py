@@ -17,6 +17,7 @@ from .errors import InvalidValue, Stopped
 
 _ACCEPTABLE = (*INFORM, *STOP)
 _TEMPLATE = re.compile(r"\{[{%#]")  # Ansible would evaluate such an object in a task
+_CHECK_MODE = "A real run stops here too, unless an earlier task removes the cause; check mode cannot see that."
 _FORMS = "write CODE or {code: CODE, object: OBJECT}"
 
 
@@ -60,9 +61,10 @@ class Acceptance:
         """Return the valid entries, as a module's option takes them."""
         return [entry._asdict() if entry.object else entry.code for entry in self._entries]
 
-    def gate(self, warnings: Sequence[Diagnostic]) -> None:
+    def gate(self, warnings: Sequence[Diagnostic], is_check_of_task: bool = False) -> None:
         """Decide whether a change with these warnings may be written.
 
+        :param is_check_of_task: one task of a play runs in check mode.
         :raises Stopped: the change causes an error, or a warning that stops it and is not accepted.
         """
         caused = [warning for warning in dict.fromkeys(warnings) if not warning.existing]
@@ -71,7 +73,8 @@ class Acceptance:
             raise _stopped(errors, "Nothing was written.")
         stops = [warning for warning in caused if warning.code in STOP and not self.covers(warning)]
         if stops:
-            raise _stopped(stops, f"Nothing was written. To write it anyway, add to {self._option}: {_entries(stops)}")
+            state = _CHECK_MODE if is_check_of_task else "Nothing was written."
+            raise _stopped(stops, f"{state} To write it anyway, add to {self._option}: {_entries(stops)}")
 
 
 def _stopped(warnings: list[Diagnostic], last_line: str) -> Stopped:

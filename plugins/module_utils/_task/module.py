@@ -215,7 +215,7 @@ class _Module(WarningModule, KeyPathModule):
         if warnings:
             from .._base.acceptance import Acceptance
 
-            Acceptance(self.params.get("accept_warnings"), "accept_warnings").gate(warnings)
+            Acceptance(self.params.get("accept_warnings"), "accept_warnings").gate(warnings, self.check_mode)
 
 
 def start(

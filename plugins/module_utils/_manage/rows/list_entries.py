@@ -17,6 +17,7 @@ from ..._ovn.tables.declare import Child, Column
 from .compare import RowComparison
 from .current import Current, StoredRow
 from .desired import Desired, ListAction, declared
+from .map_entries import ENTRY_MAPS
 from .pairing import match
 from .stored import canonical_or_raw
 
@@ -32,7 +33,18 @@ def complete_lists(desired: Desired, current: Current, row: StoredRow, schema: S
     for child in desired.entity.children:
         if child.option in children and not child.single:
             children[child.option] = lists.inline_rows(child, RowComparison(current, schema))
-    return replace(desired, columns=columns, children=children, attachments=attachments, list_action=ListAction.REPLACE)
+    cleared = set(desired.cleared)
+    entries = ENTRY_MAPS.get(desired.entity.table, "")
+    if not desired.columns.get(entries):
+        cleared.discard(entries)  # an empty map adds or removes nothing
+    return replace(
+        desired,
+        columns=columns,
+        cleared=frozenset(cleared),
+        children=children,
+        attachments=attachments,
+        list_action=ListAction.REPLACE,
+    )
 
 
 class _Lists:

@@ -43,8 +43,10 @@ def refuse_to_remove(client: Client, desired: Desired, current: Current) -> None
     :raises ConstraintViolation: it is the last row in a set that must not be empty.
     """
     if current.row:
+        from .doubtful_removal import refuse_doubtful_removal
         from .removal import check_removal
 
+        refuse_doubtful_removal(desired, current.row)
         _refuse_if_used(client, desired, current.row.uuid)
         _refuse_to_empty(client, desired, current.holders)
         check_removal(client, desired, current)

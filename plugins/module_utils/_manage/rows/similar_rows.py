@@ -53,9 +53,11 @@ class SimilarRows:
         if key is None:
             return None
         rows = self._find(desired, key, present=True)
-        if len(rows) == 1 and self._is_own(desired, rows[0]):
-            return rows[0]
-        return None
+        if len(rows) != 1 or not self._is_own(desired, rows[0]):
+            return None
+        if key.is_risky and key.is_risky(desired.columns, rows[0].values):
+            return None
+        return rows[0]
 
     def beside_new(self, desired: Desired) -> Optional[Lookalikes]:
         """Return the rows that a new row was probably meant to replace."""
@@ -127,7 +129,14 @@ class SimilarRows:
             return True  # the index has compared them
         if not present:  # a rule is often removed because a wider or narrower one has taken over
             return _is_within(likeness, new, existing) and _is_within(likeness, existing, new)
-        return _owner_of(row) in (None, self._owner) and _is_within(likeness, new, existing)
+        if _owner_of(row) not in (None, self._owner):
+            return False
+        if likeness is Likeness.NARROWER_MATCH:
+            from ..._ovn.match.normal_form import exchanges_values
+
+            if exchanges_values(new, existing):
+                return True
+        return _is_within(likeness, new, existing)
 
     def _is_own(self, desired: Desired, row: StoredRow) -> bool:
         """Whether a row has the owner's mark, or else no mark that the task would not write itself."""

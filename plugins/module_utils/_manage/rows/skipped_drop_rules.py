@@ -224,10 +224,14 @@ class _Judge:
         for name in dict.fromkeys(mentioned(expression)):
             if not self._exists(name):
                 noun = "address set" if name.kind == SET else "port group"
-                yield Reason(
-                    f"OVN skips it without the {noun} {name.name}",
-                    f"check the spelling; create the {noun} before the rule, and remove it after the rule",
-                )
+                remedy = f"check the spelling, or create the {noun} first"
+                if self._exists_in_database(name):
+                    remedy = "remove or change the rule first"
+                yield Reason(f"OVN skips it without the {noun} {name.name}", remedy)
+
+    def _exists_in_database(self, name: Name) -> bool:
+        rows = sets_in(f"{name.kind}{name.name}")
+        return any(self._view.before().find(table, "name", [row_name]) for table, row_name in rows)
 
     def _exists(self, name: Name) -> bool:
         if name.kind != SET:

@@ -41,6 +41,22 @@ def normal_form(text: str) -> Hashable:
     return tuple((token.kind, token.value) for token in lexed)
 
 
+def exchanges_values(new: str, old: str) -> bool:
+    """Whether two matches differ only in one list of values, of which the new one keeps some and drops others."""
+    new_terms, old_terms = _parts(normal_form(new), _ALL), _parts(normal_form(old), _ALL)
+    added, dropped = list(new_terms - old_terms), list(old_terms - new_terms)
+    if len(added) != 1 or len(dropped) != 1:
+        return False
+    new_values, old_values = _parts(added[0], _ANY), _parts(dropped[0], _ANY)
+    return bool(old_values & new_values and old_values - new_values)
+
+
+def _parts(term: Hashable, operator: str) -> frozenset[Hashable]:
+    if isinstance(term, _Junction) and term.operator == operator:
+        return term.terms
+    return frozenset([term])
+
+
 def ends_in_comment(text: str) -> bool:
     """Whether a `//` comment hides the parenthesis that ovn-northd appends to a match, so that OVN skips the rule."""
     return "//" in text and len(tokens(f"{text})")) == len(tokens(text))

@@ -42,6 +42,13 @@ def _has_other_name(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> 
     return bool(desired.get("name") and existing.get("name") and desired["name"] != existing["name"])
 
 
+def _opens_other_packets(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
+    """Whether a rule that drops would get another match and stop dropping, as after copying a task with its name."""
+    if existing["action"] not in ("drop", "reject") or desired.get("action") in (None, "drop", "reject"):
+        return False
+    return desired.get("match") not in (None, existing["match"])
+
+
 def _is_override(desired: Mapping[str, Any], existing: Mapping[str, Any]) -> bool:
     """Whether an ACL with the same match as another one has its own name, or takes precedence."""
     return _has_other_name(desired, existing) or desired.get("priority", 0) > existing["priority"]
@@ -73,7 +80,7 @@ ACL = Entity(
     ),
     prepare=_check_acl,
     similar=(
-        Similar(("name",), is_key=True),
+        Similar(("name",), is_key=True, is_risky=_opens_other_packets),
         Similar(("match", "direction", "action", "tier", "apply_after_lb"), unless=_has_other_name),
         Similar(("match", "direction", "action", "priority"), unless=_has_other_name),
         Similar(("match", "direction", "tier", "apply_after_lb"), unless=_is_override, on_removal=False),

@@ -277,6 +277,7 @@ class Similar:
     :param likeness: applies to the first option. The others must be equal.
     :param unless: whether the desired native columns and those of the existing row show that both rows are wanted.
     :param is_key: the options identify the row, so the task changes the lookalike, if there is only one.
+    :param is_risky: whether such a change would be too harmful if the task meant another row. It then stops instead.
     :param resets: the options that such a change clears unless the task sets them.
     """
 
@@ -286,6 +287,7 @@ class Similar:
     on_creation: bool = True
     on_removal: bool = True
     is_key: bool = False
+    is_risky: Optional[Callable[[Mapping[str, Any], Mapping[str, Any]], bool]] = None
     resets: tuple[str, ...] = ()
 
 

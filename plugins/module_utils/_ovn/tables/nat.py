@@ -46,7 +46,7 @@ def _check_columns(row: dict[str, Any]) -> None:
             option="logical_ip",
         )
     if row.get("allowed_ext_ips") and row.get("exempted_ext_ips"):
-        raise InvalidRow("allowed_ext_ips and exempted_ext_ips: mutually exclusive", remedy="set only one of them")
+        raise InvalidRow("allowed_ext_ips and exempted_ext_ips: mutually exclusive", remedy='set one of them to ""')
     if (":" in row["external_ip"]) != (":" in row["logical_ip"]):
         raise InvalidRow("external_ip and logical_ip: must both be IPv4, or both IPv6")
     if row.get("priority") and not row.get("match"):

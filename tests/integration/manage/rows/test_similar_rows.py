@@ -48,6 +48,8 @@ REPLACED = [
     (ROUTES, {**ROUTE, "ip_prefix": "::/0", "nexthop": "2001:db8::1"}, {"nexthop": "2001:DB8::2"}),
 ]
 STOPPED = [
+    ("acl", {**ACL, "match": "ip4 && tcp.dst == {80, 443}"}, {"match": "tcp.dst == {443, 8443} && ip4"}),
+    ("acl", {**SSH, "action": "drop"}, {"priority": 20, "match": "ip6", "action": "allow"}),
     ("acl", ACL, {"priority": 20}),
     ("acl", ACL, {"priority": 20, **RESPELLED}),
     ("acl", ACL, {"priority": 5, "action": "drop"}),
@@ -228,6 +230,20 @@ def test_removal_can_be_repeated(bench, module, options, edit):
     other = _run(bench, module, _edited(options, edit) | {"additional": True})["uuid"]
     assert [_run(bench, module, options | ABSENT)["changed"] for _run_number in range(2)] == [True, False]
     assert _uuids(bench, module) == {other}
+
+
+@pytest.mark.parametrize(
+    ("module", "options", "option", "value"),
+    [
+        ("acl", SSH, "name", "web"),
+        ("acl", {**ACL, "action": "drop"}, "action", "allow"),
+        (POLICIES, POLICY, "action", "allow"),
+    ],
+)
+def test_removal_spares_another_rule_with_the_same_match(bench, module, options, option, value):
+    _run(bench, module, options)
+    bench.refused(module, {**options, option: value, **ABSENT}, f"omit {option}", code="conflict")
+    assert _run(bench, module, _edited(options, {option: None}) | ABSENT)["changed"]
 
 
 def test_name_alone_finds_the_acl(bench):

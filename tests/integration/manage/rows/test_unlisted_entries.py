@@ -31,6 +31,8 @@ def test_single_table_module(bench: Bench, module: str, table: str, column: str,
         {},
         {column: kept | other},
         {column: kept, "list_action": "add"},
+        {column: {}, "list_action": "add"},
+        {column: {}, "list_action": "remove"},
         {column: dict.fromkeys(["192.0.2.99:1" if column == "vips" else "none"])},
     ]
     for task in clear_intents:
@@ -48,6 +50,23 @@ def test_tasks_share_a_row(bench: Bench, module: str, table: str, column: str, k
     bench.module(module, {"name": "a", column: {**edited, "*": "keep"}})
     assert not bench.module(module, {"name": "a", column: {"*": "keep"}})["changed"]
     assert _stored(bench, table, column) == edited | other
+
+
+@pytest.mark.parametrize(
+    ("module", "column", "some", "others"),
+    [
+        ("load_balancer", "vips", *BALANCER[3:]),
+        ("dns", "records", *RECORDS[3:]),
+        ("address_set", "addresses", ["10.9.0.1"], ["10.9.0.2"]),
+        ("port_group", "ports", ["one"], ["two"]),
+    ],
+)
+def test_removal_that_lists_only_some_entries(bench: Bench, module: str, column: str, some: Any, others: Any) -> None:
+    bench.both("ls-add web", "lsp-add web one", "lsp-add web two")
+    task = {"name": "a", column: some | others if isinstance(some, dict) else some + others}
+    bench.module(module, task)
+    bench.refused(module, {"name": "a", column: some, "state": "absent"}, "1 of the 2 entries", code="ambiguous")
+    assert bench.module(module, {**task, "state": "absent"})["changed"]
 
 
 def test_row_with_an_invalid_entry(bench: Bench) -> None:

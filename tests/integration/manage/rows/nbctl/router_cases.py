@@ -151,7 +151,7 @@ ROUTES = Family(
             "--may-exist lr-route-add edge 10.9.0.0/16 192.0.2.253",
             (*_route(state="absent"), *_route(nexthop="192.0.2.253")),
             given=(*_PORT, _ROUTE),
-            note="`--may-exist` changes the next hop. A task adds an ECMP route instead, so remove the old route too.",
+            note="A task changes the next hop, as `--may-exist` does. To add an ECMP route, set `ecmp`.",
         ),
         Case("lr-route-del edge 10.9.0.0/16 192.0.2.253", _route(nexthop="192.0.2.253", state="absent"), given=_TWO),
         Case(
