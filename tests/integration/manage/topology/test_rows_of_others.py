@@ -94,6 +94,31 @@ def test_export(sites: tuple[Site, Site], network: Path) -> None:
     assert flows(second) == flows(first)
 
 
+@pytest.mark.slow
+def test_rows_of_neutron_and_incus_can_be_edited_and_adopted(sites: tuple[Site, Site]) -> None:
+    nb = sites[0].nb
+    restore(nb, ROOT / "tests/support/northbounds/neutron-and-incus.json")
+    modules = {
+        "ACL": "acl",
+        "DHCP_Options": "dhcp_options",
+        "Load_Balancer": "load_balancer",
+        "Logical_Router_Static_Route": "logical_router_static_route",
+        "Logical_Switch_Port": "logical_switch_port",
+        "NAT": "nat",
+        "Port_Group": "port_group",
+    }
+    for table, module in modules.items():
+        assert nb.rows(table), table
+        for row in nb.rows(table):
+            task = {"remotes": nb.remotes, "uuid": row["_uuid"][1], "external_ids": {"ticket": "7"}}
+            assert run_module(module, task, warnings=True)["changed"]
+
+    document = run_module("topology_info", {"remotes": nb.remotes}, warnings=True)["document"]
+    task = {"remotes": nb.remotes, "document": document, "owner": "site", "adopt": True}
+    assert run_module("topology", task, warnings=True)["changed"]
+    assert not run_module("topology", task, warnings=True)["changed"]
+
+
 TEXTS = st.sampled_from(
     [
         "",
