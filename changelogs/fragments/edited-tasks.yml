@@ -9,7 +9,7 @@ breaking_changes:
     Remove the old row, or keep both by setting ``additional`` in the task or listing both rows in the document.
   - A task whose ``state`` is ``absent`` now fails if it finds only a similar row, such as an ACL with the same name or in another tier. Correct the task. If it
     removed the predecessor of that row, delete the task or set ``additional``.
-  - A task whose ``state`` is ``absent`` now fails if it lists only some of the ``vips``, ``records``, ``addresses`` or ``ports`` of its row, or if its ``name``
+  - A task whose ``state`` is ``absent`` now fails if a list, ``vips`` or ``records`` has fewer entries than its row, or if its ``name``
     or allowing ``action`` contradicts the rule that it finds. Omit that option to remove the row.
   - Matches of ACLs, QoS rules, routing policies, NAT rules and mirror rules are now compared as expressions. A task in another spelling changes or removes the
     existing row. If earlier edits have left one rule in several spellings, list the rules with ``nb_info``, and remove the extra ones by ``uuid``.

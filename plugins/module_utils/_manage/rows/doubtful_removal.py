@@ -5,38 +5,59 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple, Optional
+
 from ..._base.errors import Ambiguous, Conflict
 from ..._ovn.match.acl_terms import STOPS
-from .current import StoredRow
+from .current import Current, StoredRow
 from .desired import Desired
-from .map_entries import ENTRY_MAPS
-
-_ENTRIES = {**ENTRY_MAPS, "Address_Set": "addresses", "Port_Group": "ports"}  # the column that is a row's content
 
 
-def refuse_doubtful_removal(desired: Desired, row: StoredRow) -> None:
+class _ListSize(NamedTuple):
+    """How many entries an option has in a task, and in the row."""
+
+    option: str
+    listed: int
+    stored: int
+
+
+def refuse_doubtful_removal(desired: Desired, row: StoredRow, current: Current) -> None:
     """Refuse to remove more than a task lists, or another rule than it describes."""
     table = desired.entity.table
-    if table in _ENTRIES:
-        _refuse_partial_list(desired, row, _ENTRIES[table])
+    for size in _list_sizes(desired, row, current):
+        if size.listed < size.stored:
+            raise Ambiguous(
+                f"the task lists {size.listed} of the {size.stored} entries, but state: absent removes {desired}",
+                option=size.option,
+                remedy=f"to remove only these, set list_action: remove instead; to remove the row, omit {size.option}",
+                table=table,
+                object=str(desired),
+            )
     if table in ("ACL", "Logical_Router_Policy") and not desired.uuid:
         _refuse_other_rule(desired, row)
 
 
-def _refuse_partial_list(desired: Desired, row: StoredRow, column: str) -> None:
-    listed = len(desired.columns.get(column) or ())
-    stored = len(row.values.get(column) or ())
-    if not 0 < listed < stored or column in desired.cleared:
-        return
-    only_these = "give each the value null" if column in ENTRY_MAPS.values() else "set list_action: remove"
-    raise Ambiguous(
-        f"the task lists {listed} of the {stored} entries of {desired}, but state: absent removes all",
-        option=column,
-        remedy=f"to remove only these, omit state and {only_these}; to remove the whole row, omit {column}",
-        table=desired.entity.table,
-        column=column,
-        object=str(desired),
-    )
+def _list_sizes(desired: Desired, row: StoredRow, current: Current) -> Iterator[_ListSize]:
+    """Return the sizes of the task's options to which `list_action` applies."""
+    for column in desired.entity.columns:
+        listed = desired.columns.get(column.name)
+        stored = row.values.get(column.name)
+        if listed is None or not stored:
+            continue
+        if column.type == "list":
+            yield _ListSize(column.option, len(listed), len(stored))
+        elif column.separator and not (listed and column.name in desired.cleared):
+            yield _ListSize(column.option, _count(listed, column.separator), _count(stored, column.separator))
+    for option, names in desired.attachments.items():
+        yield _ListSize(option, len(names), len(current.attached.get(option, ())))
+    for child in desired.entity.children:
+        if child.option in desired.children and not child.single:
+            yield _ListSize(child.option, len(desired.children[child.option]), len(row.children.get(child.option, ())))
+
+
+def _count(lists: Mapping[str, Optional[str]], separator: str) -> int:
+    return sum(len((text or "").split(separator)) for text in lists.values())
 
 
 def _refuse_other_rule(desired: Desired, row: StoredRow) -> None:

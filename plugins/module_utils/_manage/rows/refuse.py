@@ -46,7 +46,7 @@ def refuse_to_remove(client: Client, desired: Desired, current: Current) -> None
         from .doubtful_removal import refuse_doubtful_removal
         from .removal import check_removal
 
-        refuse_doubtful_removal(desired, current.row)
+        refuse_doubtful_removal(desired, current.row, current)
         _refuse_if_used(client, desired, current.row.uuid)
         _refuse_to_empty(client, desired, current.holders)
         check_removal(client, desired, current)

@@ -14,6 +14,7 @@ from ansible_collections.northbound.ovn.tests.support.steps import Bench
 WEB, SSH = "192.0.2.80:80", "[2001:db8::80]:22"
 BALANCER = ("load_balancer", "Load_Balancer", "vips", {WEB: "10.1.0.11:80"}, {SSH: "[2001:db8::b]:22"})
 RECORDS = ("dns", "DNS", "records", {"www": "10.1.0.11"}, {"retired": "10.1.0.12"})
+GATEWAYS = [{"chassis_name": "gw1", "priority": 2}, {"chassis_name": "gw2", "priority": 1}]
 each_map = pytest.mark.parametrize(("module", "table", "column", "kept", "other"), [BALANCER, RECORDS])
 Map = dict[str, Any]
 
@@ -53,19 +54,26 @@ def test_tasks_share_a_row(bench: Bench, module: str, table: str, column: str, k
 
 
 @pytest.mark.parametrize(
-    ("module", "column", "some", "others"),
+    ("module", "column", "some", "both"),
     [
-        ("load_balancer", "vips", *BALANCER[3:]),
-        ("dns", "records", *RECORDS[3:]),
-        ("address_set", "addresses", ["10.9.0.1"], ["10.9.0.2"]),
-        ("port_group", "ports", ["one"], ["two"]),
+        ("load_balancer", "vips", BALANCER[3], BALANCER[3] | BALANCER[4]),
+        ("load_balancer", "vips", {WEB: "10.1.0.11:80"}, {WEB: "10.1.0.11:80,10.1.0.12:80"}),
+        ("load_balancer", "switches", ["web"], ["web", "db"]),
+        ("dns", "records", RECORDS[3], RECORDS[3] | RECORDS[4]),
+        ("dns", "records", {"www": "10.1.0.11"}, {"www": "10.1.0.11 10.1.0.12"}),
+        ("address_set", "addresses", ["10.9.0.1"], ["10.9.0.1", "10.9.0.2"]),
+        ("port_group", "ports", ["one"], ["one", "two"]),
+        ("ha_chassis_group", "ha_chassis", [GATEWAYS[0]], GATEWAYS),
     ],
 )
-def test_removal_that_lists_only_some_entries(bench: Bench, module: str, column: str, some: Any, others: Any) -> None:
-    bench.both("ls-add web", "lsp-add web one", "lsp-add web two")
-    task = {"name": "a", column: some | others if isinstance(some, dict) else some + others}
+def test_removal_that_lists_only_some_entries(bench: Bench, module: str, column: str, some: Any, both: Any) -> None:
+    bench.both("ls-add web", "ls-add db", "lsp-add web one", "lsp-add web two")
+    task = {"name": "a", column: both}
     bench.module(module, task)
     bench.refused(module, {"name": "a", column: some, "state": "absent"}, "1 of the 2 entries", code="ambiguous")
+    bench.refused(module, {"name": "a", column: type(some)(), "state": "absent"}, "0 of the 2 entries")
+    assert bench.module(module, {"name": "a", column: some, "list_action": "remove"})["changed"]
+    bench.module(module, task)
     assert bench.module(module, {**task, "state": "absent"})["changed"]
 
 
