@@ -30,12 +30,20 @@ def refuse_doubtful_removal(desired: Desired, row: StoredRow, current: Current) 
             raise Ambiguous(
                 f"the task lists {size.listed} of the {size.stored} entries, but state: absent removes {desired}",
                 option=size.option,
-                remedy=f"to remove only these, set list_action: remove instead; to remove the row, omit {size.option}",
+                remedy=f"to remove the row, omit {size.option}; {_how_to_remove_entries(desired, size.option)}",
                 table=table,
                 object=str(desired),
             )
     if table in ("ACL", "Logical_Router_Policy") and not desired.uuid:
         _refuse_other_rule(desired, row)
+
+
+def _how_to_remove_entries(desired: Desired, option: str) -> str:
+    """`list_action` applies to all lists of a task, so the others must go."""
+    task = "to remove only these, set list_action: remove, and omit state and all other lists, such as switches"
+    if isinstance(desired.columns.get(option), dict):
+        return f"{task}; the value null removes a whole key"
+    return task
 
 
 def _list_sizes(desired: Desired, row: StoredRow, current: Current) -> Iterator[_ListSize]:
