@@ -145,7 +145,7 @@ def test_cache(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) -> 
 @pytest.mark.slow
 def test_refusals(directory: Path, southbound: Ovsdb, ca: CertificateAuthority) -> None:
     given = options(southbound, ca)
-    inventory(directory, {**given, "remotes": ["ssl:127.0.0.1"]}, fails="remotes: ")
+    inventory(directory, {**given, "remotes": ["127.0.0.1:6642"]}, fails="remotes: ")
     southbound.stop()
     inventory(directory, {**given, "timeout": EXPIRING_TIMEOUT}, fails="chassis.ovn.yml: ")
 

@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
+from tempfile import mkdtemp
 from typing import Any
 
 import pytest
@@ -36,8 +37,7 @@ KEY = "default_shop"
 
 @pytest.fixture(params=[RELEASES[0], RELEASES[-1]], name="running", scope="module")
 def _running(request: pytest.FixtureRequest, session_directory: Path) -> Iterator[Site]:
-    directory = session_directory / f"pool-{request.param}"
-    directory.mkdir()
+    directory = Path(mkdtemp(dir=session_directory))  # a worker can set this up more than once
     site = Site(directory, request.param)
     try:
         for name in CHASSIS:

@@ -94,7 +94,7 @@ def test_rules_with_one_difference(bench: Bench) -> None:
             Step({**two, "additional": True}, row={"external_port_range": "2048-4095"}),
             Step({**one, "external_port_range": "01024-02047"}, changed=False),
             Step({**one, "external_ids": {"a": "b"}}),
-            Step({**two, "state": "absent"}, "set NAT {NAT} external_ids:a=b"),
+            Step({**two, "additional": True, "state": "absent"}, "set NAT {NAT} external_ids:a=b"),
             Step({**one, "state": "absent"}, "lr-nat-del edge"),
             Step(
                 {**FLOATING, "gateway_port": "out1"},

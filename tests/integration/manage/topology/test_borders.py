@@ -74,7 +74,8 @@ def test_rows_of_another_owner(site: Networks) -> None:
     before = site.export()
     for document, words in CROSSINGS:
         site.refused(team("web", document=document, only_own=True), "only_own", words)
-        result = run_module("network", {**site.remotes, **team("web", document=document)}, warnings=True)
+        task = team("web", document=document, accept_warnings=["name_or_vip_taken"])
+        result = run_module("network", {**site.remotes, **task}, warnings=True)
         assert [text for text in warning_texts(result) if words in text and "set only_own" in text], warning_texts(
             result
         )

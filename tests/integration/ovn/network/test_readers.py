@@ -93,7 +93,7 @@ def test_running_site(site: Site, name: str) -> None:
     loss, _backup = warning_texts(networks.apply({**options, **definition(name, SSH, exception)}))
     assert f"my-web (drops {DENY_TEXT})" in loss
     networks.undo(name)  # restores the deny rule, which the next undo removes
-    removal = " ".join(warning_texts(networks.undo(name)))
+    removal = " ".join(networks.undo(name)["changes"])
     assert DENY_TEXT in removal
     assert not GENERATED.search(removal), removal
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from pathlib import Path
+from tempfile import mkdtemp
 from typing import Any
 
 import pytest
@@ -25,8 +26,7 @@ WITH_A_PAUSED_DAEMON = 15  # seconds; the module waits for a third of them, or f
 @pytest.fixture(params=[RELEASES[0], RELEASES[-1]], name="running", scope="module")
 def _running(request: pytest.FixtureRequest, session_directory: Path) -> Iterator[Site]:
     """Three gateway chassis with a connected underlay."""
-    directory = session_directory / f"drain-{request.param}"
-    directory.mkdir()
+    directory = Path(mkdtemp(dir=session_directory))  # a worker can set this up more than once
     site = Site(directory, request.param)
     try:
         # a daemon that stalls on a busy machine must not cause a failover
