@@ -123,6 +123,19 @@ def _backups() -> tempfile.TemporaryDirectory[str]:
     return tempfile.TemporaryDirectory(prefix="backups")
 
 
+class _Garbage:
+    """What a module leaves for the end of its process. Python would collect such old objects too rarely."""
+
+    MOST_BLOCKS = 1_000_000  # about 100 MB
+    _blocks_in_use = 0
+
+    @classmethod
+    def collect_if_large(cls) -> None:
+        if sys.getallocatedblocks() > cls._blocks_in_use + cls.MOST_BLOCKS:
+            gc.collect()
+            cls._blocks_in_use = sys.getallocatedblocks()
+
+
 def load(name: str) -> ModuleType:
     """Import plugins/modules/<name>.py."""
     return importlib.import_module(f"ansible_collections.northbound.ovn.plugins.modules.{name}")
@@ -183,6 +196,7 @@ def run_module(
         succeed. With `None`, the test judges the outcome itself.
     """
     assert fails is not True, "fails must name the expected failure"
+    _Garbage.collect_if_large()
     module = load(name)
     internal = {"_ansible_check_mode": check, "_ansible_diff": diff, "_ansible_remote_tmp": "/tmp"}
     if name in ("network", "topology"):
