@@ -284,7 +284,8 @@ def test_port_names_with_escapes(bench: Bench) -> None:
     bench.module("topology", {"document": {"logical_switches": [{"name": "web", "ports": ports}]}})
     match = r'inport == {"CORP\\anna", "a\"b", "http://web", "gr\u00f6\u00dfe"} /* "nothing" */'
     assert "warnings" not in bench.module("acl", {**ALLOW, "match": match}, warnings=True)
-    (warning,) = _warnings(bench, "acl", {**ALLOW, "priority": 7, "match": r'inport == "CORP\\bert" // "nothing"'})
+    match = 'inport == "CORP\\\\bert" // "nothing"\n&& ip4'
+    (warning,) = _warnings(bench, "acl", {**ALLOW, "priority": 7, "match": match})
     assert r'there is no port "CORP\bert"' in warning
 
 
