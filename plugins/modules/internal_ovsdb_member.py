@@ -16,14 +16,15 @@ author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
   state:
-    description: What the host has afterward.
+    description:
+      - What the host has afterward.
+      - V(present) - a database file with these settings. The file of a cluster member is never replaced.
+      - V(prepared) - only O(listeners), for a server that gets its file later.
+      - V(absent) - no file. The member leaves its cluster first.
+      - V(replaced) - a standalone database with O(contents). The other members are not asked.
+      - V(discarded) - no file. The other members are not asked.
     type: str
-    choices:
-      present: A database file with these settings. The file of a cluster member is never replaced.
-      prepared: Only O(listeners), for a server that gets its file later.
-      absent: No file. The member leaves its cluster first.
-      replaced: A standalone database with O(contents). The other members are not asked.
-      discarded: No file. The other members are not asked.
+    choices: [present, prepared, absent, replaced, discarded]
     default: present
   create:
     description: Create a database if there is none. With O(address), a standalone database becomes a new cluster.

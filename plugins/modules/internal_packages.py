@@ -25,16 +25,17 @@ options:
     type: bool
     default: false
   step:
-    description: What to do. Only V(install) is skipped if C(ovn_manage_packages) is false.
+    description:
+      - What to do. Only V(install) is skipped if C(ovn_manage_packages) is false.
+      - V(install) - install the missing packages. If the package lists lack them, update the lists and try again.
+      - V(remove) - remove the packages, unless another package needs them.
+      - V(upgrade) - install all O(names), which can include versions.
+      - V(refresh) - update the package lists, without reporting a change.
+      - V(add_preset) - keep the new units of a chassis disabled, until V(remove_preset) or a reboot.
+      - V(remove_preset) - undo V(add_preset).
     type: str
     default: install
-    choices:
-      install: Install the missing packages. If the package lists lack them, update the lists and try again.
-      remove: Remove the packages, unless another package needs them.
-      upgrade: Install all O(names), which can include versions.
-      refresh: Update the package lists, without reporting a change.
-      add_preset: Keep the new units of a chassis disabled, until V(remove_preset) or a reboot.
-      remove_preset: Undo V(add_preset).
+    choices: [install, remove, upgrade, refresh, add_preset, remove_preset]
   lock_timeout:
     description: How long to wait for a lock of C(apt), C(dpkg) or C(rpm), in seconds.
     type: int

@@ -17,13 +17,14 @@ requirements:
   - the command C(openssl) on the host
 options:
   step:
-    description: The step. Except for V(trust), it fails if the key and the certificates would not match afterward.
+    description:
+      - The step. Except for V(trust), it fails if the key and the certificates would not match afterward.
+      - V(trust) - add the new CA certificates to the trusted ones.
+      - V(certificate) - activate the new key and certificate, or make the daemons load a replaced certificate.
+      - V(distrust) - trust only the new CA certificates.
+      - V(install) - write the given certificates, activate the new key and delete the old one. Always reports a change.
     type: str
-    choices:
-      trust: Add the new CA certificates to the trusted ones.
-      certificate: Activate the new key and certificate, or make the daemons load a replaced certificate.
-      distrust: Trust only the new CA certificates.
-      install: Write the given certificates, activate the new key and delete the old one. Always reports a change.
+    choices: [trust, certificate, distrust, install]
     required: true
   private_key:
     description: Path of the private key.
