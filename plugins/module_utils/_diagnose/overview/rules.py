@@ -14,7 +14,7 @@ from ..._manage.address_conflicts.model import Switch
 from ..._manage.address_conflicts.rows import PORT, Row
 from ..._ovn.match.acl_terms import STOPS
 from ..._ovn.match.check import MatchError, check
-from ..._ovn.match.tree import And, Cmp, Constant, Name, Node, Or
+from ..._ovn.match.tree import And, Cmp, Constant, Name, Node, Or, required_terms
 from ..._ovn.network.generated import auditing_networks, is_audit, is_default_deny
 from ..._ovn.network.names import InternalGroup, RowNames, internal_group_of
 from ..._ovn.network.row_marks import owner_of, security_group_name
@@ -47,16 +47,6 @@ class _Side(NamedTuple):
 
 
 _SIDES = {"to-lport": _Side("ingress", "outport", "src"), "from-lport": _Side("egress", "inport", "dst")}
-
-
-def _terms(node: Node) -> list[Node]:
-    """Return the parts of a match that must all be true."""
-    if not isinstance(node, And):
-        return [node]
-    terms = []
-    for part in node.nodes:
-        terms += _terms(part)
-    return terms
 
 
 def _order(rule: Row) -> tuple[Any, ...]:
@@ -228,7 +218,7 @@ class SwitchRules:
         if not tree:
             return []
         side = _SIDES[acl["direction"]]
-        terms = _terms(tree)
+        terms = required_terms(tree)
         if group:
             others = [term for term in terms if _selects(term, side.field) != (Name("@", group),)]
             if len(others) == len(terms):  # no term selects the group

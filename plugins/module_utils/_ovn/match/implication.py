@@ -12,7 +12,7 @@ from typing import NamedTuple, Optional
 from .check import MatchError, check
 from .normal_form import normal_term
 from .satisfiable import Way, intersection, ways
-from .tree import And, Node
+from .tree import required_terms
 
 
 class _Match(NamedTuple):
@@ -43,15 +43,6 @@ def _analyzed(text: str) -> Optional[_Match]:
     if not expression:
         return None
     violating = {}
-    for term in _terms(expression.tree):
+    for term in required_terms(expression.tree):
         violating[normal_term(term)] = ways(expression._replace(tree=term), opposite=True)
     return _Match(ways(expression), violating)
-
-
-def _terms(node: Node) -> list[Node]:
-    if not isinstance(node, And):
-        return [node]
-    terms = []
-    for part in node.nodes:
-        terms += _terms(part)
-    return terms

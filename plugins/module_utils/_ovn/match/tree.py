@@ -84,3 +84,13 @@ class Expression(NamedTuple):
 
     tree: Node
     comparisons: list[Cmp]
+
+
+def required_terms(node: Node) -> list[Node]:
+    """Return the parts of a match that must all be true."""
+    if not isinstance(node, And):
+        return [node]
+    terms = []
+    for part in node.nodes:
+        terms += required_terms(part)
+    return terms
