@@ -81,10 +81,7 @@ def apply(
         current, step = _plan_or_keep(client, desired, present, expected)
         if present:
             refuse_unlisted_entries(desired, current.row)
-        if step.row:
-            current.warnings += advice_for(str(desired), desired, client.schema, step.row, current.row)
-        if step.row and not current.row:
-            current.warnings += spaces(desired)
+        _add_advice(client, desired, step, current)
         acl_guards = _check_acls(client, step, current, present, refuse)
         if step.changed and gate:
             from .harmful_rules import harmful_rules
@@ -200,6 +197,15 @@ def _plan_checked(
 
         current.warnings += lookalike_warnings(client, desired, current)
     return current, step
+
+
+def _add_advice(client: Client, desired: Desired, step: Plan, current: Current) -> None:
+    """Add the warnings about values that OVN ignores in the planned row."""
+    if not step.row:
+        return
+    current.warnings += advice_for(str(desired), desired, client.schema, step.row, current.row)
+    if not current.row:
+        current.warnings += spaces(desired)
 
 
 def _check_addresses(client: Client, table: str, step: Plan, current: Current) -> None:

@@ -195,8 +195,9 @@ def replacing(desired: Desired, row: StoredRow) -> Desired:
 
 def _implied_values(desired: Desired) -> Iterator[tuple[str, Any]]:
     yield from desired.identity.items()
-    for option in desired.entity.key.resets if desired.entity.key else ():
-        yield option, ""
+    if desired.entity.key:
+        for option in desired.entity.key.resets:
+            yield option, ""
 
 
 def stays_in_effect(entity: Entity, place: str, lookalikes: Lookalikes, remedy: str) -> Diagnostic:
