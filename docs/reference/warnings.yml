@@ -236,7 +236,7 @@
       repeat: true
     rows_not_reset:
       level: inform
-      meaning: "`exact` does not reset rows that belong to nobody or to another owner."
+      meaning: "`exact` does not reset rows without an owner, or those of another owner."
     stale_checkout:
       level: inform
       meaning: A run reverts a change that its Git checkout does not contain.

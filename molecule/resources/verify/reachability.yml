@@ -143,7 +143,7 @@
   ansible.builtin.command:
     cmd: python3 /opt/lab/packets.py {{ item.1 }} {{ item.0 }}
     stdin: "{{ lab_reachability.checks | to_json }}"
-  changed_when: false
+  changed_when: false # packets change nothing on the host
   loop: "{{ [1, 2] | product(['follow', 'wait'], ['h1', 'h2']) }}"
   delegate_to: "{{ item.2 }}"
 

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable, Sequence
 
 FEW = 5
-# All control characters except tabs and line breaks, and those that change the direction of a text.
+# All control characters except tabs and line breaks, and those that change the text direction.
 _CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]")
 
 
@@ -40,5 +40,5 @@ def counted(number: int, noun: str) -> str:
 
 
 def printable(text: str) -> str:
-    """Replace the characters with which a text of a database or host could hide or imitate lines of a terminal."""
+    """Replace the characters with which text from a database or host could hide or imitate terminal lines."""
     return _CONTROL.sub("\N{REPLACEMENT CHARACTER}", text)

@@ -43,7 +43,7 @@ class SandboxChange:
     """A document of either form. It is checked at once, before any daemon starts.
 
     :param option: the option that has it.
-    :param options: those of `OWNER_SPEC`. A network definition is always applied as the module `network` does it.
+    :param options: those of `OWNER_SPEC`. A network definition is always applied as the `network` module does it.
     """
 
     def __init__(

@@ -24,7 +24,7 @@ _REPEAT = 1.5  # seconds after which a server has repeated its answer, if the ha
 
 
 class ChassisTest:
-    """One run of the module `internal_packet_test`.
+    """One run of the `internal_packet_test` module.
 
     :param interfaces: all of Open vSwitch.
     """
