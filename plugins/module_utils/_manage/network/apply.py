@@ -116,7 +116,7 @@ def apply_network(
         raise
     expected = options.get("expected")
     warnings = list(expected.warnings) if expected else []
-    warnings += [*attempt.warnings, *outcome.warnings]
+    warnings += outcome.warnings
     if outcome.changes:
         warnings += attempt.warnings_about_changes({change.entity.table for change in outcome.changes})
     losses = attempt.losses() if outcome.changes else []
@@ -144,7 +144,6 @@ class _Attempt:
     guards: Guards
     nodes: list[Node] = field(default_factory=list)
     results: dict[str, Any] = field(default_factory=dict)
-    warnings: list[Diagnostic] = field(default_factory=list)
     peer_warnings: list[Diagnostic] = field(default_factory=list)
     compiled: CompiledNetwork = field(init=False)
 
@@ -184,8 +183,9 @@ class _Attempt:
 
         self.compiled = CompiledNetwork(stored, assigned, network, allocation, site, rows)
         self.peer_warnings = list(self._peer_warnings())
-        self.warnings = list(self._warnings(others))
-        self.warnings += match_warnings(client, self.nodes, matches, _groups_of_peers(network))
+        warnings = list(self._warnings(others))
+        for warning in match_warnings(client, self.nodes, matches, _groups_of_peers(network)):
+            warnings.append(warning._replace(existing=True))  # `harmful_rules` judges the matches that are written
         has_userspace = any(chassis.is_userspace for chassis in self.chassis or ())
         self.results = network_results(network, allocation, site, rows.document, has_userspace)
         ownership = self._ownership(rows, stored, limit, problems)
@@ -196,7 +196,7 @@ class _Attempt:
             open_sets=frozenset(row["name"] for row in sets_of_peers),
         )
         known = {PORTS: {port.uuid: port.values for port in stored.rows.own(PORTS)}}
-        return DocumentSource(self.nodes, ownership, [*others.guards, *peering.guards], journal, known)
+        return DocumentSource(self.nodes, ownership, [*others.guards, *peering.guards], journal, known, warnings)
 
     def _keep_switches(self, rows: SourcedDocument, uuids: Mapping[str, str]) -> None:
         """Rename switches in place. If another switch has the new name, the planner reports that instead."""

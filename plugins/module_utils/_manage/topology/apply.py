@@ -62,6 +62,8 @@ class DocumentSource(NamedTuple):
     """A document and its owner.
 
     One that is made from what the database contains also has the guards for that, and the journal before it was read.
+
+    :param warnings: about the definition from which the document is made. They can stop a change.
     """
 
     nodes: list[Node]
@@ -69,6 +71,7 @@ class DocumentSource(NamedTuple):
     guards: Sequence[Operation] = ()
     journal: Optional[Journal] = None
     known: KnownRows = {}
+    warnings: Sequence[Diagnostic] = ()
 
 
 def apply_topology(client: Client, nodes: list[Node], ownership: Ownership, **options: Any) -> TopologyOutcome:
@@ -279,4 +282,5 @@ def _plan_reliably(
             raise GuardFailed(f"another run has changed the rows of {owner}", object=owner)
         if plan.operations:
             plan.guards += document.guards
+        plan.effects = [*document.warnings, *plan.effects]
         return plan
