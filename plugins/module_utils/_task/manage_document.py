@@ -12,6 +12,7 @@ import os
 import socket
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
+from dataclasses import replace
 from functools import partial
 from typing import Any, Optional
 
@@ -26,7 +27,10 @@ from .._manage.topology.apply import TopologyOutcome
 from .._manage.topology.document.diff import count
 from .._manage.topology.history.backup_files import Backups
 from .._manage.topology.history.interruption import Interruption, interruption_lines
-from .._manage.topology.history.record import Record, check_site, last_change
+from .._manage.topology.history.last_change import last_change
+from .._manage.topology.history.record import Record
+from .._manage.topology.history.request import ChangeRequest
+from .._manage.topology.history.site import check_site
 from .._manage.topology.history.undo import undo_command
 from .._manage.topology.ownership.journal import Journal
 from .._manage.topology.planner.plan import TreePlan
@@ -43,20 +47,21 @@ def manage_document(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
     owner = params["owner"]
     _check_options(params)
-    with recorded(module, owner) as record:
-        if record.backups and params["undo"]:
-            with closing(northbound(params)) as client:
-                record.undone, file = last_change(journal_of_site(client, params), owner, record.backups)
-            params.update(src=str(file), exact=True, prune_limit=params["prune_limit"] or "100%")
+    request = request_of(module, owner)
+    if request.backups and params["undo"]:
+        with closing(northbound(params)) as client:
+            undone, file = last_change(journal_of_site(client, params), owner, request.backups)
+        request = replace(request, undone=undone)
+        params.update(src=str(file), exact=True, prune_limit=params["prune_limit"] or "100%")
+    with recorded(module, request) as record:
         return _apply(module, record)
 
 
-@contextmanager
-def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
-    """Return the record of a task's change. An error then says whether the change was written, and names its backup."""
+def request_of(module: AnsibleModule, owner: Optional[str]) -> ChangeRequest:
+    """Return the conditions that a task sets for its change."""
     params = module.params
     _refuse_empty_guards(module)
-    record = Record(
+    return ChangeRequest(
         task=f"ansible {module._name} of {owner}" if owner else f"ansible {module._name}",
         user=params["user"] or "",
         comment=params["comment"] or "",
@@ -69,6 +74,12 @@ def recorded(module: AnsibleModule, owner: Optional[str]) -> Iterator[Record]:
         find_interruptions=partial(interruptions_of_network, params),
         may_interrupt=allowed_interruptions(params),
     )
+
+
+@contextmanager
+def recorded(module: AnsibleModule, request: ChangeRequest) -> Iterator[Record]:
+    """Return the record of a task's change. An error then says whether the change was written, and names its backup."""
+    record = Record(request)
     try:
         yield record
     except TaskError as e:
@@ -102,14 +113,14 @@ def interruptions_of_network(params: dict[str, Any], client: Client, plan: TreeP
 
 
 def allowed_interruptions(params: dict[str, Any]) -> Optional[list[str]]:
-    """Return `Record.may_interrupt` for a task."""
+    """Return `ChangeRequest.may_interrupt` for a task."""
     return list(params["allow_interruptions"] or ()) if params["protect_running"] else None
 
 
 def _interruption_warnings(record: Record) -> list[Diagnostic]:
-    if not record.interruptions:
+    if not record.reviewed.interruptions:
         return []
-    return [Diagnostic("interruption", "", "\n".join(interruption_lines(record.interruptions)))]
+    return [Diagnostic("interruption", "", "\n".join(interruption_lines(record.reviewed.interruptions)))]
 
 
 def _refuse_empty_guards(module: AnsibleModule) -> None:
@@ -136,7 +147,7 @@ def _backups(module: AnsibleModule, owner: str) -> Optional[Backups]:
 
 def how_to_undo(record: Record) -> str:
     """Return the command that rolls back a change, if it has a backup."""
-    backups = record.backups
+    backups = record.request.backups
     if backups is None or not record.backup_file:
         return ""
     is_default_dir = str(backups.top) == os.path.realpath(os.path.expanduser(BACKUP_DIR))
@@ -202,21 +213,21 @@ def apply_options(module: AnsibleModule, record: Record) -> dict[str, Any]:
 
 def result_of(module: AnsibleModule, outcome: TopologyOutcome, record: Record, header: str) -> dict[str, Any]:
     """Return the result of a task, with a diff below this header."""
-    result = {"changed": bool(outcome.changes), "counts": count(outcome.changes), "digest": record.digest}
+    result = {"changed": bool(outcome.changes), "counts": count(outcome.changes), "digest": record.reviewed.digest}
     if record.backup_file:
         result.update(backup_file=record.backup_file, msg=how_to_undo(record))
     if outcome.plans[-1].ownership.exact:
         result["unowned"] = outcome.plans[-1].unowned
-    if record.summarize and (record.summary or outcome.plans[-1].ownership.is_network):
-        result["changes"] = record.summary
-    if record.interruptions or outcome.plans[-1].ownership.is_network:
-        result["interruptions"] = [entry._asdict() for entry in record.interruptions]
+    if record.request.summarize and (record.reviewed.summary or outcome.plans[-1].ownership.is_network):
+        result["changes"] = list(record.reviewed.summary)
+    if record.reviewed.interruptions or outcome.plans[-1].ownership.is_network:
+        result["interruptions"] = [entry._asdict() for entry in record.reviewed.interruptions]
     if module._diff:
         before, after = outcome.diff()
         diff = {"before_header": header, "after_header": header, "before": before, "after": after}
-        if record.summary:
+        if record.reviewed.summary:
             diff["prepared"] = "\n".join(
-                [f"Changes of network {outcome.plans[-1].ownership.owner}:", *record.summary, ""]
+                [f"Changes of network {outcome.plans[-1].ownership.owner}:", *record.reviewed.summary, ""]
             )
         result["diff"] = diff
     return result

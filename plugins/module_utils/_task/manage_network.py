@@ -19,7 +19,7 @@ from .._manage.network.allocation.chassis import ChassisNetworks, read_chassis
 from .._manage.network.apply import Guards, apply_network
 from .._manage.network.definition.model import DesiredNetwork
 from .._manage.network.definition.parse import KEYS, read_network
-from .manage_document import apply_options, how_to_undo, journal_of_site, recorded, result_of
+from .manage_document import apply_options, how_to_undo, journal_of_site, recorded, request_of, result_of
 from .module import northbound, southbound
 from .warning_module import warn
 
@@ -39,7 +39,7 @@ def manage_network(module: AnsibleModule) -> dict[str, Any]:
         is_absent=is_absent,
         expected_peers=params["expected_peers"] or (),
     )
-    with recorded(module, network.name) as record, closing(northbound(params)) as client:
+    with recorded(module, request_of(module, network.name)) as record, closing(northbound(params)) as client:
         journal_of_site(client, params)  # before the Southbound: on a wrong host, this error has the remedy
         chassis = chassis_of_site(params, network)
         applied = apply_network(client, network, chassis, guards, **apply_options(module, record))

@@ -18,6 +18,7 @@ from ..._base.text import few
 from ..._ovn.network.rows import PORTS, marked_by
 from ..topology.checks.addresses import warnings_of_unchanged
 from ..topology.history.record import Record
+from ..topology.history.request import ChangeRequest
 from ..topology.ownership.journal import Journal
 from .documents import OwnerChange, OwnerDocument
 
@@ -37,17 +38,20 @@ class RemovedLater(Conflict):
 class RepositoryPlan:
     """The changes of all owners, in the order of their operations in `staged`.
 
-    :param new_record: returns the record for an attempt to plan a document.
+    :param request_for: returns the request for a document.
     :param restart_timeout: gives a client the whole timeout again.
     """
 
     def __init__(
-        self, client: Client, new_record: Callable[[OwnerDocument], Record], restart_timeout: Callable[[Client], None]
+        self,
+        client: Client,
+        request_for: Callable[[OwnerDocument], ChangeRequest],
+        restart_timeout: Callable[[Client], None],
     ) -> None:
         self.staged = StagedClient(client, _REUSED)
         self.changes: dict[str, OwnerChange] = {}
         self.errors: dict[str, TaskError] = {}
-        self._new_record = new_record
+        self._request_for = request_for
         self.restart_timeout = restart_timeout
         self._journal = Journal(client)
 
@@ -59,7 +63,7 @@ class RepositoryPlan:
     @property
     def digests(self) -> dict[str, str]:
         """The digest of each owner that has operations."""
-        return {owner: change.record.digest for owner, change in self.changes.items() if change.is_staged}
+        return {owner: change.record.reviewed.digest for owner, change in self.changes.items() if change.is_staged}
 
     def add(self, documents: Sequence[OwnerDocument]) -> None:
         """Plan the documents. One that fails is retried after the others, which may free or create what it needs."""
@@ -100,7 +104,7 @@ class RepositoryPlan:
         return document.apply(self.staged, self._record(document))
 
     def _record(self, document: OwnerDocument) -> Record:
-        return replace(self._new_record(document), checks_unchanged=False)
+        return Record(replace(self._request_for(document), checks_unchanged=False))
 
     def check_unchanged(self) -> None:
         """Add the address conflicts that the owners without a change have in the final state."""

@@ -69,7 +69,7 @@ class RepositoryWriter:
             if owner in plan.errors:
                 plan.errors[owner].add_context(owner)
                 raise plan.errors[owner]
-            if plan.changes[owner].record.digest != digest:
+            if plan.changes[owner].record.reviewed.digest != digest:
                 raise Conflict(f"{owner}: the Northbound has changed during this run, and so has the change's digest")
         return plan
 

@@ -114,7 +114,7 @@ def apply_source(
     plans = [done.lost or done.last for done in transactions]
     effects = dict.fromkeys(chain.from_iterable(plan.effects for plan in plans))
     current = transactions[-1].last.current
-    warnings = [*effects, *current.warnings, *record.warnings]
+    warnings = [*effects, *current.warnings, *record.reviewed.warnings]
     written = _written_rows(transactions)
     if newest.changed and wait != "none":
         from ..effects.ineffective import wait_for_effect
@@ -174,7 +174,7 @@ class _Writer:
 
     def _plan_and_review(self, owned: Optional[int]) -> TreePlan:
         plan = _plan_reliably(self.client, self.source, self.expected, owned)
-        if plan.changes or self.record.checks_unchanged:
+        if plan.changes or self.record.request.checks_unchanged:
             warnings, plan.current.reported_next_hops = address_warnings(self.client, plan.document, plan.operations)
             plan.current.warnings += warnings
         plan.current.warnings += document_advice(plan.document, self.client.schema)
@@ -182,7 +182,7 @@ class _Writer:
             from ..._ovn.match.acl_safety import check_acls
 
             plan.acl_guards = check_acls(self.client, plan.operations, _acl_holders(plan), self.refuse)
-        if plan.changes and self.record.gate:
+        if plan.changes and self.record.request.gate:
             from ..rows.harmful_rules import harmful_rules
 
             plan.effects += harmful_rules(self.client, plan.operations, self.checks_matches, self.expected)
@@ -199,7 +199,7 @@ class _Writer:
         if not plan.operations and not journal_operations:
             return []
         request = [*plan.guards, *plan.operations, *plan.acl_guards, *journal_operations]
-        request.append(logged(self.record.text, self.record.user))
+        request.append(logged(self.record.request.text, self.record.user))
         if plan.changes and self.wait != "none":
             from ..._ovn.southbound.wait import increment
 

@@ -19,7 +19,8 @@ from ..._base.errors import NotFound, TaskError
 from ..._base.time_limit import WorkTooLong
 from ..._manage.effects.ineffective import effect_warnings
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
-from ..._manage.topology.history.record import LONGEST, Record
+from ..._manage.topology.history.record import Record
+from ..._manage.topology.history.request import LONGEST
 from ..._manage.topology.ownership.journal import CHANGE_ID
 from ..._ovn.southbound.port_reasons import port_results
 from ..._ovn.southbound.ports import find_ports
@@ -60,7 +61,7 @@ class SiteChange:
         self._result["backups"] = {owner: plan.changes[owner].record.backup_file for owner in plan.changing}
         for change in plan.changes.values():
             if not change.record.backup_file and change.outcome.changes:
-                warn(task.module, change.record.warnings)
+                warn(task.module, change.record.reviewed.warnings)
 
         if plan.changing and not self._works(plan, bound) and not params["undo"]:
             self._roll_back(self._result["changes"])

@@ -13,7 +13,7 @@ from ..._manage.repository.documents import OwnerChange
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
 from ..._manage.topology.checks.foreign_rules import foreign_rules
 from ..._manage.topology.history.backup_files import BackupFailed
-from ..._manage.topology.history.record import last_change
+from ..._manage.topology.history.last_change import last_change
 from ..._manage.topology.ownership.journal import time_of
 from ..._manage.topology.ownership.managed_elsewhere import places
 from ..manage_document import result_of
@@ -82,7 +82,7 @@ def _compared_digests(task: RepositoryTask, plan: RepositoryPlan) -> Result:
         return {"unreviewed": [], "incomplete": False}
 
     reviewed = set(task.params["digest"].split(","))
-    planned = {change.record.digest for change in plan.changes.values()}
+    planned = {change.record.reviewed.digest for change in plan.changes.values()}
     journal = task.journal
     entries = journal.entries()
     written = {entries.get(str(journal.latest(owner)), {}).get("digest") for owner in journal.owners()}

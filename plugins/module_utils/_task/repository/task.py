@@ -35,7 +35,8 @@ from ..._manage.repository.names import repository_name
 from ..._manage.repository.plan import DOCUMENT_ERRORS, RepositoryPlan
 from ..._manage.repository.write import RepositoryWriter
 from ..._manage.topology.history.backup_files import Backups
-from ..._manage.topology.history.record import Record, last_change
+from ..._manage.topology.history.last_change import last_change
+from ..._manage.topology.history.request import ChangeRequest
 from ..._manage.topology.ownership.source import Source
 from ..document_file import read
 from ..manage_document import interruptions_of_network, journal_of_site, summarize_network
@@ -111,32 +112,32 @@ class RepositoryTask:
 
     def new_review(self) -> RepositoryPlan:
         """Return an empty plan that summarizes its changes, and writes no backups."""
-        return self._new_plan(lambda document: replace(self._record(document), summarize=summarize_network))
+        return self._new_plan(lambda document: replace(self._request(document), summarize=summarize_network))
 
     def write(self, documents: Sequence[OwnerDocument], digests: Mapping[str, str], **fields: Any) -> RepositoryPlan:
         """Back up the owners and write their changes, or fail if a change has another digest.
 
-        :param fields: those of each `Record`.
+        :param fields: those of each `ChangeRequest`.
         """
         run = os.urandom(8).hex()
 
-        def new_record(document: OwnerDocument) -> Record:
+        def request_for(document: OwnerDocument) -> ChangeRequest:
             # Old backups must stay until the transaction is committed.
             backups = Backups(self.params["backup_dir"], document.owner, keep=0)
             is_required = self.params["backup"] and not document.undone
-            return replace(self._record(document), run=run, backups=backups, requires_backup=is_required, **fields)
+            return replace(self._request(document), run=run, backups=backups, requires_backup=is_required, **fields)
 
-        plan = RepositoryWriter(self.client, partial(self._new_plan, new_record), documents, digests).write()
+        plan = RepositoryWriter(self.client, partial(self._new_plan, request_for), documents, digests).write()
         for owner, change in plan.changes.items():
             if change.record.backup_file:
                 self.backups(owner).remove_old(Path(change.record.backup_file))
         return plan
 
-    def _new_plan(self, new_record: Callable[[OwnerDocument], Record]) -> RepositoryPlan:
-        return RepositoryPlan(self.client, new_record, self.restart_timeout)
+    def _new_plan(self, request_for: Callable[[OwnerDocument], ChangeRequest]) -> RepositoryPlan:
+        return RepositoryPlan(self.client, request_for, self.restart_timeout)
 
-    def _record(self, document: OwnerDocument) -> Record:
-        return Record(
+    def _request(self, document: OwnerDocument) -> ChangeRequest:
+        return ChangeRequest(
             task=f"ansible northbound.ovn.{'undo' if document.undone else 'apply'} of {document.owner}",
             user=self.params["user"] or "",
             comment=self.params["comment"] or "",

@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.do
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.kinds import ROOTS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.nodes import Problems, nodes
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.record import Record
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.request import ChangeRequest
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.journal import Journal
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.options import Ownership
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.read import all_rows, native_rows
@@ -111,7 +112,7 @@ class LockedNorthbound(Client):
         if not part and not ownership.prune:
             return {}
         problems = Problems()
-        record = Record(OWNER, OWNER)
+        record = Record(ChangeRequest(task=OWNER, user=OWNER))
         rows = nodes(part, problems)
         problems.raise_if_any()
 

@@ -1,0 +1,114 @@
+# Copyright (c) 2026, the northbound.ovn authors
+# GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Check a plan against the conditions of its request, before anything is written."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ...._base.diagnostic import Diagnostic
+from ...._base.errors import Conflict
+from ...._base.ovsdb.client import Client
+from ...._base.text import few
+from ..document.diff import count, digest
+from ..ownership.footprint import later_changes
+from ..planner.plan import TreePlan
+from .interruption import Interruption, WouldInterrupt, confirmation, interruption_lines
+from .request import ChangeRequest
+from .site import other_site_warnings
+
+
+class Review(NamedTuple):
+    """What a plan that has passed its checks would do.
+
+    :param summary: the change in the user's words, if the request asks for that.
+    """
+
+    digest: str = ""
+    summary: Sequence[str] = ()
+    warnings: Sequence[Diagnostic] = ()
+    interruptions: Sequence[Interruption] = ()
+
+
+def review_plan(client: Client, plan: TreePlan, request: ChangeRequest) -> Review:
+    """Describe a plan, or fail if it is not the intended change."""
+    _check_undone(plan, request)
+    its_digest = digest(plan.ownership.owner, plan.changes)
+    _check_digest(plan, request, its_digest)
+    warnings = [*_rollback_warnings(plan, request), *_check_repository(plan, request)]
+    if not plan.changes:
+        return Review(its_digest, warnings=warnings)
+
+    if request.gate and not plan.ownership.restored:
+        request.gate([*plan.effects, *plan.current.warnings, *warnings])
+    interruptions = request.find_interruptions(client, plan) if request.find_interruptions else []
+    _check_interruptions(interruptions, request)
+    summary = request.summarize(client, plan) if request.summarize else []
+    return Review(its_digest, summary, warnings, interruptions)
+
+
+def _check_undone(plan: TreePlan, request: ChangeRequest) -> None:
+    owner = plan.ownership.owner
+    if owner and request.undone and plan.journal.latest(owner) != request.undone:
+        raise Conflict(
+            f"another run has changed the rows of {owner} in the meantime; nothing was rolled back",
+            option="undo",
+            object=owner,
+        )
+
+
+def _check_digest(plan: TreePlan, request: ChangeRequest, its_digest: str) -> None:
+    if not plan.changes or request.reviewed in (None, its_digest):
+        return
+    rows = ", ".join(f"{sum(tables.values())} {action}" for action, tables in count(plan.changes).items())
+    problem = (
+        f"the document or the Northbound has changed since the review of {request.reviewed}, "
+        f"and the rows would now be {rows}; nothing was written"
+    )
+    raise Conflict(problem, option="digest", remedy="review the change again with --check --diff")
+
+
+def _check_interruptions(interruptions: Sequence[Interruption], request: ChangeRequest) -> None:
+    allowed = request.may_interrupt
+    if allowed is None or all(entry.is_among(allowed) for entry in interruptions):
+        return
+    remedy = f"Nothing was written. To accept this, set allow_interruptions to {confirmation(interruptions)}"
+    raise WouldInterrupt("\n".join([*interruption_lines(interruptions), remedy]), option="protect_running")
+
+
+def _check_repository(plan: TreePlan, request: ChangeRequest) -> list[Diagnostic]:
+    """Warn if a task takes an owner from another repository, since two teams may have chosen the same name.
+
+    With `only_own`, it must change nothing.
+    """
+    owner = str(plan.ownership.owner)
+    earlier = plan.journal.repository(owner)
+    if not request.repository or earlier in (None, request.repository):
+        return []
+    problem = f'the owner {owner} belongs to the repository "{earlier}", not to "{request.repository}"'
+    if plan.ownership.only and plan.changes:
+        remedy = "choose another name, or to move it, apply it once without a change"
+        raise Conflict(problem, option="repository", remedy=remedy, object=owner)
+    return [
+        Diagnostic(
+            "owner_in_other_repository",
+            "repository",
+            f"{problem}, and this task takes it over",
+            "if both have it, rename one of them",
+        )
+    ]
+
+
+def _rollback_warnings(plan: TreePlan, request: ChangeRequest) -> list[Diagnostic]:
+    restored = plan.ownership.restored
+    if restored is None:
+        return []
+    if not request.undone:
+        return other_site_warnings(restored.site, plan.journal.site) if restored.site else []
+    later = [*later_changes(restored.footprint, plan.changes)] if restored.footprint else []
+    if not later:
+        return []
+    problem = f"the rollback also reverts what was changed afterwards: {few(later)}"
+    return [Diagnostic("undo_reverts_later_changes", "undo", problem, "repeat these changes if they are still needed")]
