@@ -80,8 +80,8 @@ options:
     description:
       - Additional settings, for instance C(reject), C(affinity_timeout), C(skip_snat), C(hairpin_snat_ip),
         C(neighbor_responder) or C(add_route).
-      - Since OVN 25.09, C(ovn-northd) crashes once if you remove a C(hairpin_snat_ip) that contains a single IPv4
-        address. Remove and recreate the load balancer instead.
+      - Since OVN 25.09, C(ovn-northd) crashes if a C(hairpin_snat_ip) with a single IPv4 address is removed or gets an
+        IPv6 address. For such a change, the module replaces the row with a copy, which has another UUID.
       - Before OVN 25.03, a router that uses C(skip_snat) or forced SNAT can fail to drop packets to an address that has
         no healthy backends.
       - ovn-nb(5) describes all settings. The module rejects values that OVN cannot parse, and misspelled names.

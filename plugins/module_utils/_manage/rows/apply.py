@@ -88,11 +88,15 @@ def apply(
 
             current.warnings += harmful_rules(client, step.operations, checks_matches, expected)
             gate(current.warnings)
-        operations = [*step.guards, *step.operations, *acl_guards, logged(comment)]
         if step.changed and diff:
             from .collateral import collateral
 
             step.before.update(collateral(client, desired.entity, current, step.operations))
+        if step.needs_new_row and current.row:
+            from .replacement import replace_row
+
+            replace_row(client, desired.entity.table, current.row.uuid, str(NEW), step.operations, step.guards)
+        operations = [*step.guards, *step.operations, *acl_guards, logged(comment)]
         if step.changed and wait != "none":
             from ..._ovn.southbound.wait import increment
 
@@ -104,7 +108,9 @@ def apply(
 
     done = commit(client, attempt, request, str(desired), desired.entity.table)
     current = done.last.current
-    uuid = current.row.uuid if current.row else _inserted(done.last.operations, done.results or [])
+    uuid = _inserted(done.last.operations, done.results or [])
+    if uuid is None and current.row:
+        uuid = current.row.uuid
     warnings = current.warnings
     if done.changed and wait != "none":
         from ..effects.ineffective import wait_for_effect

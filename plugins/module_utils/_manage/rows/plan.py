@@ -36,6 +36,7 @@ class Plan:
     :param before: the current values of the managed options; empty if the row does not exist.
     :param after: their new values.
     :param row: the new values of all options; `None` if the row will not exist.
+    :param needs_new_row: OVN would mishandle the change of the existing row, so a copy must replace it.
     """
 
     operations: list[Operation] = field(default_factory=list)
@@ -43,6 +44,7 @@ class Plan:
     before: dict[str, Any] = field(default_factory=dict)
     after: dict[str, Any] = field(default_factory=dict)
     row: Optional[dict[str, Any]] = None
+    needs_new_row: bool = False
 
     @property
     def changed(self) -> bool:
@@ -219,6 +221,10 @@ class Planner:
         before = self.formatter.row(row)
         self._restore_parent(row, before)
         values = self._update_columns(self.entity, row, self.desired)
+        if values:
+            from .replacement import needs_new_row
+
+            result.needs_new_row = needs_new_row(self.schema, row, self.desired, values)
         after = StoredRow(row.uuid, {**row.values, **values}, dict(row.children))
         self._update_children(row, after)
         attached = self._attach(["uuid", row.uuid])

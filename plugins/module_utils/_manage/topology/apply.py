@@ -198,6 +198,7 @@ class _Writer:
             journal_operations = self.record.operations(plan)
         if not plan.operations and not journal_operations:
             return []
+        self._replace_rows(plan)
         request = [*plan.guards, *plan.operations, *plan.acl_guards, *journal_operations]
         request.append(logged(self.record.request.text, self.record.user))
         if plan.changes and self.wait != "none":
@@ -205,6 +206,15 @@ class _Writer:
 
             request += increment(self.client, self.wait)
         return request
+
+    def _replace_rows(self, plan: TreePlan) -> None:
+        """Extend a plan after its checks, for which a replaced row is still the same row."""
+        for number, change in enumerate(plan.changes):
+            if change.needs_new_row:
+                from ..rows.replacement import replace_row
+
+                table = change.entity.table
+                replace_row(self.client, table, change.uuid, f"copy{number}", plan.operations, plan.guards)
 
 
 def _acl_holders(plan: TreePlan) -> list[str]:

@@ -36,6 +36,7 @@ class RowChange:
     :param before: the changed columns with their current values; `None` if the row is created.
     :param after: the same with their new values, and references as in the document; `None` if the row is removed.
     :param uuid: that of an existing row.
+    :param needs_new_row: OVN would mishandle the change of the existing row, so a copy replaces it.
     """
 
     entity: Entity
@@ -43,6 +44,7 @@ class RowChange:
     before: Optional[Values]
     after: Optional[Values]
     uuid: str = ""
+    needs_new_row: bool = False
 
     @property
     def action(self) -> str:

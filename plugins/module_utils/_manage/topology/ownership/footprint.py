@@ -19,7 +19,7 @@ from ..document.kinds import BY_TABLE
 class Footprint(NamedTuple):
     """The existing rows that a change has written, as a backup stores them.
 
-    :param changed: the columns of each row, by uuid.
+    :param changed: the columns of each row, by uuid; by path if a copy has replaced the row.
     :param removed: the names of the rows, by table.
     """
 
@@ -33,6 +33,8 @@ def footprint_of(changes: Sequence[RowChange]) -> Footprint:
     for change in changes:
         if change.after is None:
             footprint.removed.setdefault(change.entity.table, []).append(change.where[-1])
+        elif change.needs_new_row:
+            footprint.changed[_path(change)] = sorted(change.after)
         elif change.before is not None:
             footprint.changed[change.uuid] = sorted(change.after)
     return footprint
@@ -51,6 +53,11 @@ def later_changes(footprint: Footprint, rollback: Sequence[RowChange]) -> Iterat
             if is_surplus and name not in removed.get(table, ()) and not BY_TABLE[table].inline:
                 yield f"the removal of {table} {name}"
         elif change.after is not None:
-            columns = sorted(change.after.keys() - set(footprint.changed.get(change.uuid, ())))
+            written = footprint.changed.get(change.uuid) or footprint.changed.get(_path(change), [])
+            columns = sorted(change.after.keys() - set(written))
             if columns:
                 yield f"{', '.join(columns)} of {table} {name}"
+
+
+def _path(change: RowChange) -> str:
+    return "/".join(change.where)

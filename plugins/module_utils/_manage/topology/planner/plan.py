@@ -230,6 +230,8 @@ class TreePlanner:
 
     def _write(self, node: Node, row: StoredRow, desired: Desired, update: Update, keys: KeyChanges) -> None:
         """Add the operations, the change and the guard for a row that differs."""
+        from ...rows.replacement import needs_new_row
+
         entity = node.kind.entity
         if not node.exact:
             refuse_change(desired, row.values, set(update).union(*keys.values()))
@@ -243,7 +245,8 @@ class TreePlanner:
             parent_option = entity.parents[0].option
             before[parent_option] = self.plan.moved[row.uuid]
             after[parent_option] = node.parent.label
-        self.plan.changes.append(RowChange(entity, node.where, before, after, row.uuid))
+        is_replaced = needs_new_row(self.schema, row, desired, after, is_backup=bool(self.plan.ownership.restored))
+        self.plan.changes.append(RowChange(entity, node.where, before, after, row.uuid, is_replaced))
         compared_columns = [*node.desired.columns, *desired.columns, *keys]
         self.plan.guards.append(unchanged(self.schema, entity.table, row, compared_columns))
 

@@ -1,0 +1,10 @@
+---
+breaking_changes:
+  - >-
+    load_balancer, row and topology - from OVN 25.09, a task that identifies a load balancer by ``uuid`` cannot remove a ``hairpin_snat_ip`` with one IPv4
+    address, or add an IPv6 address to it, because this crashed ``ovn-northd``. Identify the load balancer by its name. The task then replaces the row, and
+    returns the new UUID.
+bugfixes:
+  - >-
+    network, topology, load_balancer and row - ``ovn-northd`` 25.09 and later no longer crashes after a load balancer has lost its ``hairpin_snat_ip``, as when a
+    workload with a ``forward`` loses its floating IP. If you have made such a change with an earlier release, restart ``ovn-northd`` once.
