@@ -106,6 +106,7 @@ class Ovsdb:
         self.control = directory / f"{number}.ctl"
         self.file.write_bytes(_empty_database(self._program("ovsdb-tool"), schema_text))
         argv: list[str | Path] = [
+            *("sh", "-c", "trap '' XFSZ; exec \"$@\"", "sh"),  # a test can limit the size of its file
             self._program("ovsdb-server"),
             f"--unixctl={self.control}",
             f"--remote=punix:{self.socket}",

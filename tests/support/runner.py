@@ -22,6 +22,7 @@ from unittest import mock
 
 from ansible.module_utils import basic
 from ansible.module_utils.common import warnings as ansible_warnings
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import known_servers
 from ansible_collections.northbound.ovn.tests.support.project.warning_codes import DECLARED
 from ansible_collections.northbound.ovn.tests.support.timeouts import TASK_TIMEOUT
 
@@ -197,6 +198,7 @@ def run_module(
     """
     assert fails is not True, "fails must name the expected failure"
     _Garbage.collect_if_large()
+    known_servers.forget()
     module = load(name)
     internal = {"_ansible_check_mode": check, "_ansible_diff": diff, "_ansible_remote_tmp": "/tmp"}
     if name in ("network", "topology"):

@@ -86,10 +86,11 @@ class TaskError(Exception):
 
 
 class ConnectFailed(TaskError):
-    """No suitable server was found; `transient` is false if a retry cannot help."""
+    """No suitable server was found."""
 
     code = "connect_failed"
-    transient = True
+    transient = True  # whether a retry can help
+    was_closed = False  # whether the server accepted the connection, and closed it before its first reply
 
 
 class NameNotResolved(ConnectFailed):

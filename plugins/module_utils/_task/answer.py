@@ -21,8 +21,16 @@ from .._verify.reachability.expect import Check
 from .._verify.reachability.outcomes import Observe, Tools
 from .._verify.reachability.rule import PACKETS, SIMULATION, Observation, is_unavailable
 from .._verify.trace.program import Program, TracedServer
-from .._verify.trace.reader import Reader
-from .module import SANDBOX_SPEC, SB_SPEC, SOUTHBOUND, TRACE_SPEC, has_change, has_no_site, tls, traced_northbound
+from .module import (
+    SANDBOX_SPEC,
+    SB_SPEC,
+    TRACE_SPEC,
+    has_change,
+    has_no_site,
+    southbound_queries,
+    tls,
+    traced_northbound,
+)
 from .sliced_site import SliceRequest, serve_slice
 from .warning_module import warn
 
@@ -106,9 +114,7 @@ def _tools(module: AnsibleModule, stack: ExitStack, sandbox: Optional[str]) -> T
     if sandbox:
         params = {**params, "remotes": [sandbox], "nb_remotes": [sandbox], "private_key": None}
     server = _traced_server(params)
-    southbound = stack.enter_context(
-        closing(Reader(SOUTHBOUND, params["remotes"], tls(params), params["timeout"], params["leader_only"]))
-    )
+    southbound = stack.enter_context(closing(southbound_queries(params)))
     northbound = traced_northbound(params)
     if northbound is not None:
         stack.enter_context(closing(northbound))

@@ -19,7 +19,7 @@ from ansible.module_utils.basic import AnsibleModule
 from .._base.diagnostic import Diagnostic
 from .._base.errors import InvalidValue, TaskError
 from .._base.ovsdb.client import Client, Select
-from .._base.ovsdb.remotes import parse_remotes
+from .._base.ovsdb.remotes import Server
 from .._base.program.daemons import Daemons
 from .._base.text import few
 from .._deploy.cluster.member import run_tool
@@ -316,11 +316,18 @@ def copy_northbound(module: AnsibleModule, paths: Mapping[str, str], remotes: li
         ]
     if not only_leader(params):
         command.append("--no-leader-only")
-    parsed = parse_remotes(remotes)
-    servers = parsed.servers
-    if not parsed.suit_programs:
-        with closing(Client(NORTHBOUND, remotes, files, params["timeout"], only_leader(params))) as client:
-            servers = [client.server().numeric]
-    command += ["backup", ",".join(servers), NORTHBOUND]
+    with closing(Client(NORTHBOUND, remotes, files, params["timeout"], only_leader(params))) as client:
+        server = client.server()
+        try:
+            _backup(module, command, server, target)
+        except TaskError:  # ovsdb-client does not reconnect, and its exit status does not show why it has failed
+            if time.monotonic() >= client.deadline:
+                raise
+            client.close()
+            _backup(module, command, client.server(), target)
+
+
+def _backup(module: AnsibleModule, client_command: list[str], server: Server, target: str) -> None:
+    command = [*client_command, "backup", server.numeric, NORTHBOUND]
     # The data does not pass through Python, because it may be large.
     run_tool(module.run_command, ["sh", "-c", 'exec "$@" >"$0"', target, *command])

@@ -45,13 +45,17 @@ class Session:
             try:
                 message, end = json.JSONDecoder().raw_decode(self._text)
             except json.JSONDecodeError:
-                chunk = self._stream.recv(65536)
+                chunk = self._stream.recv(1 << 24)
                 if not chunk:
                     raise ConnectionError("the client hung up") from None
                 self._text += chunk.decode()
             else:
                 self._text = self._text[end:]
                 return dict(message)
+
+    def wait_for_data(self) -> None:
+        """Wait until the client has begun to send."""
+        self._stream.recv(1, socket.MSG_PEEK)
 
     def send(self, data: bytes) -> None:
         """Send bytes unchanged."""
@@ -76,9 +80,9 @@ class Session:
         """Reply to a monitor request."""
         self.send(json.dumps({"id": request["id"], "error": None, "result": tables}).encode())
 
-    def report_disconnection(self) -> None:
-        """Notify the client that this server is disconnected from its cluster."""
-        row = {"modify": {"connected": False}}
+    def report_change(self, **columns: Any) -> None:
+        """Notify the client of a change of the database's row in `_Server`."""
+        row = {"modify": columns}
         self.send(json.dumps({"id": None, "method": "update2", "params": [None, {"Database": {"1": row}}]}).encode())
 
 

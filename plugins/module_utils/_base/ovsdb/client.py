@@ -11,7 +11,7 @@ import pwd
 import random
 import time
 from collections.abc import Callable, Mapping
-from functools import lru_cache
+from functools import lru_cache, partial
 from itertools import compress
 from typing import Any, NamedTuple
 
@@ -28,12 +28,12 @@ from ..errors import (
     SchemaMismatch,
     TaskError,
     Timeout,
-    TlsFailed,
     TransactionFailed,
     reading_from,
 )
-from .connection import Connection, Tls
-from .remotes import Server, parse_remotes, servers_of
+from . import known_servers
+from .connection import Connection, SilenceCheck, Tls
+from .remotes import Server, check_cluster, combined, parse_remotes, servers_of
 from .resolver import Lookup
 from .schema import Schema
 
@@ -41,11 +41,21 @@ RETRY_MIN, RETRY_MAX = 0.05, 1.0  # seconds between two rounds over the remotes
 # Seconds for each of several servers or lookups in the first round; doubled in every further round. Unreachable hosts
 # cost little time, and busy ones get enough.
 PATIENCE = 0.5
+SILENT_LEADER = 2.0  # seconds without a reply, after which the other members are asked who leads
+MOST_CLOSINGS = 3  # rounds in which an unknown server closes the connection; it then speaks another protocol
 _USE_ACTIVE = "add the active server to remotes if this is the backup of an active-backup pair, or use a writable port"
 
 
 class _ReadOnly(TransactionFailed):
     """The server rejected a write, because it is a backup, or because its listener is read-only."""
+
+
+class _WriteFailed(TransactionFailed):
+    """The server could not write its database file."""
+
+
+class _NotReady(ConnectFailed):
+    """The server is starting, or has not caught up with its cluster."""
 
 
 class _NotActive(NotLeader):
@@ -67,10 +77,12 @@ _ERRORS = {
     "cluster error": ConnectionLost,
     "not leader": ConnectionLost,
     "not allowed": _ReadOnly,
+    "I/O error": _WriteFailed,
 }
 _REMEDIES: dict[type[TaskError], str] = {
     ReferentialViolation: "remove the remaining references first",
     _ReadOnly: _USE_ACTIVE,
+    _WriteFailed: "free space on the disk of the server's database file, or repair the disk, and run the task again",
 }
 
 
@@ -177,6 +189,10 @@ def map_mutations(
 class Client:
     """A client of a database. It connects when first needed, and reconnects after a failure.
 
+    Once a server has responded, the client waits for it until the deadline. It never continues on a member of a cluster
+    that is behind the previous one, so a new connection changes nothing for the caller: as always, other clients can
+    write between two reads.
+
     :param database: name of the database, such as `OVN_Northbound`.
     :param remotes: the servers, tried in random order to distribute the load. A host name stands for all of its
         addresses, and is resolved again for each new connection.
@@ -197,6 +213,9 @@ class Client:
         self._schema: Schema  # set by _inspect
         self._is_standalone = False  # set by _inspect
         self._needs_active = False  # whether a server has rejected a write
+        self._cluster: Any = None  # the `cid` of the last server, in wire format
+        self._index = 0  # the last change of this cluster that the client has seen
+        self._silence = SILENT_LEADER
         secure = [remote for remote in self._remotes if remote.startswith("ssl:")]
         if secure:
             if tls is None:
@@ -221,9 +240,15 @@ class Client:
         """Return a suitable server, and connect to it if necessary."""
         return self._connected().server
 
+    def expect_servers(self) -> None:
+        """Wait for servers that are down, because an earlier task has reached them."""
+        for remote in self._remotes:
+            known_servers.note_reached(remote)
+
     def close(self) -> None:
         """Close the connection; the next call reconnects."""
         if self._connection:
+            self._index = self._connection.index
             self._connection.close()
             self._connection = None
 
@@ -235,10 +260,22 @@ class Client:
         possible = [select.can_match(self.schema) for select in selects]
         if not any(possible):
             return [[] for _select in selects]
-        results = self.transact([select.operation() for select in compress(selects, possible)])
+        results = self.transact_with_retry([select.operation() for select in compress(selects, possible)])
         with reading_from(str(self.remote)):
             rows = iter([list(result["rows"]) for result in results])
         return [next(rows) if asked else [] for asked in possible]
+
+    def transact_with_retry(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
+        """Run a transaction that may safely run twice, such as a read or a wait. Repeat it if the connection breaks."""
+        pause = 0.0
+        while True:
+            try:
+                return self.transact(operations)
+            except ConnectionLost:
+                if time.monotonic() + pause + RETRY_MIN > self.deadline:
+                    raise
+            time.sleep(pause)
+            pause = min(2 * pause + RETRY_MIN, RETRY_MAX)
 
     def transact(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
         """Run one transaction and return the result of each operation.
@@ -255,8 +292,10 @@ class Client:
         return self._transact_once(operations)
 
     def _transact_once(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:
-        connection = self._connected()
         try:
+            if self._connection and not self._connection.is_usable(self.deadline):  # as after a long plan
+                self.close()
+            connection = self._connected()
             results = connection.call("transact", [self.database, *operations], self.deadline)
         except (ConnectFailed, Timeout):
             self.close()
@@ -281,6 +320,7 @@ class Client:
         """Try all remotes in rounds until one is suitable, or no retry can help."""
         pause = RETRY_MIN
         patience = PATIENCE
+        closings = 0
         lookups: dict[str, Lookup] = {}  # a slow lookup continues while other remotes are tried
         while True:
             errors: list[ConnectFailed] = []
@@ -306,9 +346,10 @@ class Client:
                         is_cut_short |= time.monotonic() >= deadline
             if backup and not self._needs_active:  # it can still answer queries
                 return self._try(backup, self.deadline, only_active=False)
-            retry = is_cut_short or any(self._is_worth_a_retry(error) for error in errors)
+            closings += any(error.was_closed for error in errors)
+            retry = is_cut_short or any(self._is_worth_a_retry(error, closings) for error in errors)
             if not retry or time.monotonic() + pause > self.deadline:
-                raise _on_central_hosts(combined(self.database, errors), self.database)
+                raise self._no_server(errors)
             time.sleep(pause)
             pause = min(2 * pause, RETRY_MAX)
             patience *= 2
@@ -318,9 +359,30 @@ class Client:
             return self.deadline
         return min(self.deadline, time.monotonic() + patience)
 
-    def _is_worth_a_retry(self, error: ConnectFailed) -> bool:
-        """A single remote fails at once, unless its cluster may be electing a leader."""
-        return error.transient and (len(self._remotes) > 1 or isinstance(error, NotLeader))
+    def _is_worth_a_retry(self, error: ConnectFailed, closings: int) -> bool:
+        """Whether a server may be suitable later. A single remote that has never shown a server fails at once.
+
+        :param closings: the rounds in which a server has accepted the connection and closed it.
+        """
+        remote = str(error.remote)
+        if known_servers.is_private(remote):
+            return isinstance(error, _NotReady)
+        may_be_restarting = known_servers.was_reached(remote) or 0 < closings < MOST_CLOSINGS
+        if may_be_restarting and error.was_closed:
+            return True
+        if not error.transient:
+            return False
+        return may_be_restarting or len(self._remotes) > 1 or isinstance(error, (NotLeader, _NotReady))
+
+    def _no_server(self, errors: list[ConnectFailed]) -> ConnectFailed:
+        error = combined(self.database, errors)
+        if error.details != os.strerror(errno.ENOENT):
+            return error
+        if known_servers.was_reached(str(error.remote)):
+            error.remedy = "the server has stopped during the task; start it"
+        elif self.database == "OVN_Northbound":
+            error.add_context("run the task on a host of ovn_central, as with `hosts: ovn_central[0]`, or set remotes")
+        return error
 
     def _try(self, server: Server, deadline: float, only_active: bool) -> Connection:
         remote = server.remote
@@ -331,23 +393,19 @@ class Client:
                 self._check_active(connection, deadline)
         except TaskError as e:
             connection.close()
-            plain = remote.startswith("tcp:")
-            if not isinstance(e, (ConnectionLost, Timeout) if plain else Timeout):
+            if not isinstance(e, (ConnectionLost, Timeout)):
                 raise
-            problem = "does not respond" if isinstance(e, Timeout) else "closes them"
-            remedy = "check the server, or use ssl: if it expects TLS" if plain else "check the server"
-            raise ConnectFailed(f"{server} accepts connections but {problem}", remedy=remedy, remote=remote) from e
+            raise _no_reply(server, e) from e
         return connection
 
     def _inspect(self, connection: Connection, deadline: float) -> None:
         """Check in `_Server` that this server has the database, is connected to its cluster, and leads if necessary."""
-        row = connection.monitor_database(self.database, ("model", "leader", "schema", "cid"), deadline)
+        row = connection.monitor_database(self.database, ("model", "leader", "schema", "cid", "sid"), deadline)
         remote = connection.remote
         server = connection.server
         if not row:
-            raise _permanent(
-                ConnectFailed(f"{server} has no database {self.database}", remedy="check the port", remote=remote)
-            )
+            raise self._no_database(connection, deadline)
+        known_servers.note_reached(remote)
         if not row.get("connected") or not isinstance(row.get("schema"), str):
             raise NotLeader(f"{server} is not connected to its cluster", remote=remote)
         check_cluster(server, row, self._cluster_id)
@@ -359,9 +417,38 @@ class Client:
             )
         if self._leader_only and row.get("model") == "relay":
             raise _permanent(NotLeader(f"{server} is a relay", remedy="set leader_only to false", remote=remote))
+        if row.get("cid") == self._cluster and connection.index < self._index:
+            raise _NotReady(f"{server} is behind its cluster", remedy="check the server", remote=remote)
         with reading_from(remote):
             self._schema = _parsed(row["schema"])
         self._is_standalone = row.get("model") == "standalone"
+        self._cluster = row.get("cid")
+        has_others = len(self._remotes) > 1 or bool(server.address)
+        if has_others and row.get("model") == "clustered" and row.get("leader"):
+            connection.silence_check = SilenceCheck(self._silence, partial(self._is_replaced, row.get("sid")))
+
+    def _no_database(self, connection: Connection, deadline: float) -> ConnectFailed:
+        """A starting server answers its first request before it lists any database, including `_Server` itself."""
+        server = connection.server
+        results = connection.call("transact", ["_Server", Select("Database", (), ("name",)).operation()], deadline)
+        with reading_from(server.remote):
+            names = [row["name"] for row in results[0]["rows"]]
+        if not names or self.database in names:
+            return _NotReady(f"{server} is still starting", remedy="check the server", remote=server.remote)
+        message = f"{server} has no database {self.database}"
+        return _permanent(ConnectFailed(message, remedy="check the port", remote=server.remote))
+
+    def _is_replaced(self, leader_id: Any) -> bool:
+        """Whether a silent leader has lost its cluster. Otherwise, it is only busy, or is running a `wait`."""
+        from .members import has_other_leader
+
+        remotes = list(self._remotes)
+        if self._cluster:
+            remotes.append(f"cid:{self._cluster[1]}")
+        if not has_other_leader(self.database, remotes, leader_id, self.deadline):
+            return False
+        self._silence *= 2  # the request itself may have blocked the leader, and would then block the next one too
+        return True
 
     def _check_active(self, connection: Connection, deadline: float) -> None:
         """Check that a server accepts writes. `_Server` does not show this, but a backup rejects an empty commit."""
@@ -371,13 +458,6 @@ class Client:
         if is_read_only:
             message = f"{connection.server} is read-only, like the backup server of an active-backup pair"
             raise _NotActive(message, remedy=_USE_ACTIVE, remote=connection.remote)
-
-
-def check_cluster(server: Server, row: Mapping[str, Any], cluster_id: str) -> None:
-    """Check that a database's row in `_Server` has the cluster ID, if the remotes name one."""
-    if cluster_id and row.get("cid") != ["uuid", cluster_id]:
-        message = f"{server} is not a member of the cluster {cluster_id}"
-        raise _permanent(ConnectFailed(message, remedy="check the cid: entry in remotes", remote=server.remote))
 
 
 @lru_cache(maxsize=8)
@@ -391,28 +471,16 @@ def _permanent(error: ConnectFailed) -> ConnectFailed:
     return error
 
 
-def _on_central_hosts(error: ConnectFailed, database: str) -> ConnectFailed:
-    """Begin with the remedy if this host has no socket of a database that runs on the central hosts."""
-    if database == "OVN_Northbound" and error.details == os.strerror(errno.ENOENT):
-        error.add_context("run the task on a host of ovn_central, as with `hosts: ovn_central[0]`, or set remotes")
+def _no_reply(server: Server, cause: TaskError) -> ConnectFailed:
+    """Return the error for a server that has accepted the connection, but has not answered its first requests."""
+    was_closed = isinstance(cause, ConnectionLost)
+    problem = "closes them" if was_closed else "does not respond"
+    remedy = "check the server"
+    if server.remote.startswith("tcp:"):
+        remedy += ", or use ssl: if it expects TLS"
+    error = ConnectFailed(f"{server} accepts connections but {problem}", remedy=remedy, remote=server.remote)
+    error.was_closed = was_closed
     return error
-
-
-def combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
-    """Return one error for the failures of all remotes."""
-    if len(errors) == 1:
-        return errors[0]
-    reasons = "; ".join(dict.fromkeys(e.message for e in errors))
-    kind = ConnectFailed
-    for specific in (TlsFailed, NameNotResolved):
-        if all(isinstance(e, specific) for e in errors):
-            kind = specific
-    return kind(
-        f"no suitable server for {database}: {reasons}",
-        option="remotes",
-        remote=",".join(dict.fromkeys(str(e.remote) for e in errors)),
-        details=reasons,
-    )
 
 
 def _error(result: dict[str, Any], operation: dict[str, Any], remote: str) -> TaskError:

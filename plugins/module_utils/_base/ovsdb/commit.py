@@ -73,7 +73,7 @@ def commit(
                 raise
         except (GuardFailed, ConnectFailed, Timeout) as e:
             tries += 1
-            again = isinstance(e, (GuardFailed, ConnectionLost)) or (lost is not None and isinstance(e, ConnectFailed))
+            again = isinstance(e, (GuardFailed, ConnectionLost))
             if not again and lost is None:
                 raise
             if again and time.monotonic() < client.deadline:

@@ -12,7 +12,7 @@ import os
 import socket
 import ssl
 import time
-from typing import Any, ClassVar, NamedTuple, Optional
+from typing import Any, Callable, ClassVar, NamedTuple, Optional
 
 # the module reports a missing library when it runs; its documentation does not need one
 with contextlib.suppress(ImportError):
@@ -156,6 +156,13 @@ def _socket_address(remote: str) -> tuple[int, tuple[Any, ...]]:
     return socket.AF_INET6, (address, port, 0, socket.if_nametoindex(scope))
 
 
+class SilenceCheck(NamedTuple):
+    """Whenever a server has been silent for `seconds` during a request, `is_replaced` decides whether to leave it."""
+
+    seconds: float
+    is_replaced: Callable[[], bool]
+
+
 class Connection:
     """A connection that handles one request at a time.
 
@@ -175,6 +182,9 @@ class Connection:
         self._inbox: list[Any] = []  # messages received after the last reply
         self._serial = 0
         self._in_cluster = True  # whether the server is connected to its cluster, as it reports
+        self.index = 0  # the number of the last change that a member of a cluster has reported
+        self.silence_check: Optional[SilenceCheck] = None
+        self._silent_since = time.monotonic()
         error, self._stream = self._open()
         try:
             while not error and (error := self._connect()) == errno.EAGAIN:
@@ -238,19 +248,34 @@ class Connection:
         except ssl.SSLError as e:
             raise self._tls_failed(e) from e
         except OSError as e:
-            raise ConnectFailed(f"cannot connect to {self.server}: {e}", remote=self.remote, details=str(e)) from e
+            failure = ConnectFailed(f"cannot connect to {self.server}: {e}", remote=self.remote, details=str(e))
+            failure.was_closed = isinstance(e, (ConnectionResetError, BrokenPipeError))
+            raise failure from e
         return error
 
-    def _read(self) -> tuple[int, bytes]:
-        if not isinstance(self._stream.socket, ssl.SSLSocket):
-            error, chunk = self._stream.recv(CHUNK)
-            return error, chunk or b""
+    def _read(self) -> Optional[bytes]:
+        """Return the data that has arrived, if any."""
         try:
-            return 0, self._stream.socket.recv(CHUNK)
+            if isinstance(self._stream.socket, ssl.SSLSocket):
+                error, chunk = 0, self._stream.socket.recv(CHUNK)
+            else:
+                error, chunk = self._stream.recv(CHUNK)
         except ssl.SSLWantReadError:
-            return errno.EAGAIN, b""
+            return None
         except (ssl.SSLZeroReturnError, ssl.SSLEOFError):
-            return 0, b""
+            error, chunk = 0, b""
+        except ssl.SSLError as e:  # with TLS 1.3, a client only learns here that the server rejects its certificate
+            raise self._tls_failed(e) from e
+        except OSError as e:
+            raise self._lost(e) from e
+        if error == errno.EAGAIN:
+            return None
+        if error:
+            raise self._lost(OSError(error, os.strerror(error)))
+        if not chunk:
+            raise self._lost(EOFError("connection closed by the server"))
+        self._silent_since = time.monotonic()
+        return bytes(chunk)
 
     def _tls_failed(self, error: Exception) -> TlsFailed:
         if isinstance(error, ssl.SSLEOFError):  # a server with TLS reports why it rejects a client
@@ -260,9 +285,11 @@ class Connection:
                 "check that private_key, certificate and ca_cert belong together and that ca_cert signed the "
                 "server's certificate"
             )
-        return TlsFailed(
+        failure = TlsFailed(
             f"TLS with {self.server} failed: {error}", remedy=remedy, remote=self.remote, details=str(error)
         )
+        failure.was_closed = isinstance(error, ssl.SSLEOFError)
+        return failure
 
     def close(self) -> None:
         """Close the stream. The object cannot be used afterwards."""
@@ -275,11 +302,26 @@ class Connection:
         The server continues to report changes of this row, in particular when it is disconnected from its cluster. It
         would then never reply to a request: a leader whose disk is full does not close the connections of its clients.
         """
-        monitor = {"columns": ["connected", *columns], "where": [["name", "==", database]]}
+        monitor = {"columns": ["connected", "index", *columns], "where": [["name", "==", database]]}
         reply = self.call("monitor_cond", ["_Server", None, {"Database": [monitor]}], deadline)
         with reading_from(self.remote):
             rows = list(reply.get("Database", {}).values())
-            return dict(rows[0]["initial"]) if rows else {}
+            row = dict(rows[0]["initial"]) if rows else {}
+        self._note_index(row)
+        return row
+
+    def _note_index(self, row: dict[str, Any]) -> None:
+        if isinstance(row.get("index"), int):
+            self.index = row["index"]
+
+    def is_usable(self, deadline: float) -> bool:
+        """Whether the server still accepts requests. It closes a connection that has not answered its probes."""
+        try:
+            self._collect(deadline)
+            self._handle_inbox(deadline)
+        except ConnectionLost:
+            return False
+        return self._in_cluster
 
     def call(self, method: str, params: list[Any], deadline: float) -> Any:
         """Send one request and return its result.
@@ -291,56 +333,76 @@ class Connection:
         self._serial += 1
         self._send({"method": method, "params": params, "id": self._serial}, deadline)
         while True:
-            if not self._inbox:
-                if not self._in_cluster:
-                    raise self._lost(EOFError("the server was disconnected from its cluster"))
-                self._inbox = self._receive(deadline)
+            reply = self._handle_inbox(deadline)
+            if reply:
+                break
+            if not self._in_cluster:
+                raise self._lost(EOFError("the server was disconnected from its cluster"))
+            self._inbox = self._receive(deadline)
+        if reply.get("error"):
+            raise TaskError(
+                f"{self.remote}: {method} failed: {reply['error']}", remote=self.remote, details=str(reply["error"])
+            )
+        return reply["result"]
+
+    def _handle_inbox(self, deadline: float) -> Optional[dict[str, Any]]:
+        """Handle the messages up to the reply to the last request, and return that reply if it has arrived."""
+        with reading_from(self.remote):
+            while self._inbox:
+                message = self._inbox.pop(0)
+                if message.get("method") == "echo":
+                    self._left(deadline)  # a server can send them without a pause
+                    self._send({"result": message["params"], "error": None, "id": message["id"]}, deadline)
+                elif message.get("method") == "update2":
+                    for row in message["params"][1]["Database"].values():
+                        changes = row.get("modify", {})
+                        self._in_cluster = changes.get("connected", self._in_cluster)
+                        self._note_index(changes)
+                elif message.get("id") == self._serial and "result" in message:
+                    return dict(message)
+        return None
+
+    def _collect(self, deadline: float) -> None:
+        """Add the messages that have arrived to the inbox, without waiting."""
+        while chunk := self._read():
             with reading_from(self.remote):
-                while self._inbox:
-                    message = self._inbox.pop(0)
-                    if message.get("method") == "echo":
-                        self._left(deadline)  # a server can send them without a pause
-                        self._send({"result": message["params"], "error": None, "id": message["id"]}, deadline)
-                    elif message.get("method") == "update2":
-                        for row in message["params"][1]["Database"].values():
-                            self._in_cluster = row.get("modify", {}).get("connected", self._in_cluster)
-                    elif message.get("id") == self._serial and "result" in message:
-                        if message.get("error"):
-                            raise TaskError(
-                                f"{self.remote}: {method} failed: {message['error']}",
-                                remote=self.remote,
-                                details=str(message["error"]),
-                            )
-                        return message["result"]
+                self._inbox += self._framer.feed(chunk)
+            self._left(deadline)  # a server can send without a pause
 
     def _send(self, message: dict[str, Any], deadline: float) -> None:
         text = json.dumps(message, separators=(",", ":"))
         if "\\u0000" in text or "\\ud" in text:
             check_text(message)
         view = memoryview(text.encode())
+        self._silent_since = time.monotonic()
         while view:
             try:
                 sent = self._stream.send(view)
-            except (OSError, ssl.SSLError) as e:
-                raise self._lost(e) from e
+            except OSError as e:
+                raise self._send_failed(e) from e
             if sent > 0:
                 view = view[sent:]
+                self._silent_since = time.monotonic()
             elif -sent == errno.EAGAIN:
-                self._block(deadline, self._stream.send_wait)
+                self._collect(deadline)  # a server reads nothing while its own messages are waiting
+                self._block(deadline, self._stream.send_wait, SILENCE)
             else:
-                raise self._lost(OSError(-sent, os.strerror(-sent)))
+                raise self._send_failed(OSError(-sent, os.strerror(-sent)))
+
+    def _send_failed(self, error: OSError) -> ConnectFailed:
+        """Prefer the TLS alert that the server may have sent before it closed the connection."""
+        try:
+            self._read()
+        except ConnectFailed as e:
+            return e
+        return self._lost(error)
 
     def _receive(self, deadline: float) -> list[Any]:
         quiet = time.monotonic() + SILENCE
         tried = False
         while True:
-            try:
-                error, chunk = self._read()
-            except ssl.SSLError as e:  # with TLS 1.3, a client only learns here that the server rejects its certificate
-                raise self._tls_failed(e) from e
-            except OSError as e:
-                raise self._lost(e) from e
-            if error == errno.EAGAIN:
+            chunk = self._read()
+            if chunk is None:
                 if tried or not self._framer.pending:
                     self._block(deadline, self._stream.recv_wait)
                 elif time.monotonic() < quiet:
@@ -351,10 +413,6 @@ class Connection:
                         messages = self._framer.flush()
                     if messages:
                         return messages
-            elif error:
-                raise self._lost(OSError(error, os.strerror(error)))
-            elif not chunk:
-                raise self._lost(EOFError("connection closed by the server"))
             else:
                 quiet = time.monotonic() + SILENCE
                 tried = False
@@ -372,11 +430,21 @@ class Connection:
 
         :raises Timeout: the deadline has passed.
         """
+        if self.silence_check:
+            self._check_silence(self.silence_check)
+            most = min(most, self._silent_since + self.silence_check.seconds - time.monotonic())
         left = self._left(deadline)
         events = poller.Poller()
         wait(events)
         events.timer_wait(max(1, int(min(left, most) * 1000)))
         events.block()
+
+    def _check_silence(self, check: SilenceCheck) -> None:
+        if time.monotonic() < self._silent_since + check.seconds:
+            return
+        if check.is_replaced():
+            raise self._lost(EOFError("the server does not respond, and its cluster has elected another leader"))
+        self._silent_since = time.monotonic()
 
     def _left(self, deadline: float) -> float:
         """Return the seconds until the deadline.

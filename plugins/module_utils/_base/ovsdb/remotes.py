@@ -8,10 +8,10 @@ from __future__ import annotations
 import re
 import socket
 import time
-from collections.abc import Sequence
-from typing import NamedTuple
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
 
-from ..errors import InvalidValue, NameNotResolved
+from ..errors import ConnectFailed, InvalidValue, NameNotResolved, TlsFailed
 from .resolver import Lookup, host_and_port, host_name_in, split_remotes
 
 _REMOTE = re.compile(r"unix:/.+|(tcp|ssl):(\[[^\[\]\s]+\]|[^\[\]:\s]+)(:[0-9]{1,5})?")
@@ -124,3 +124,29 @@ def servers_of(remote: str, deadline: float, lookups: dict[str, Lookup] | None =
         )
         error.transient = is_temporary or isinstance(e, TimeoutError)
         raise error from e
+
+
+def check_cluster(server: Server, row: Mapping[str, Any], cluster_id: str) -> None:
+    """Check that a database's row in `_Server` has the cluster ID, if the remotes name one."""
+    if cluster_id and row.get("cid") != ["uuid", cluster_id]:
+        message = f"{server} is not a member of the cluster {cluster_id}"
+        error = ConnectFailed(message, remedy="check the cid: entry in remotes", remote=server.remote)
+        error.transient = False
+        raise error
+
+
+def combined(database: str, errors: list[ConnectFailed]) -> ConnectFailed:
+    """Return one error for the failures of all remotes."""
+    if len(errors) == 1:
+        return errors[0]
+    reasons = "; ".join(dict.fromkeys(e.message for e in errors))
+    kind = ConnectFailed
+    for specific in (TlsFailed, NameNotResolved):
+        if all(isinstance(e, specific) for e in errors):
+            kind = specific
+    return kind(
+        f"no suitable server for {database}: {reasons}",
+        option="remotes",
+        remote=",".join(dict.fromkeys(str(e.remote) for e in errors)),
+        details=reasons,
+    )

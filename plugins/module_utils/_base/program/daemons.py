@@ -17,6 +17,7 @@ from glob import glob
 from typing import Any, Optional
 
 from ..errors import ConnectFailed, TaskError, Timeout
+from ..ovsdb import known_servers
 from ..ovsdb.connection import Connection
 from ..time_limit import wait_until
 from ..untrusted_files import open_file, read_text
@@ -179,6 +180,7 @@ class Daemons:
 
     def connect(self, pid: int, path: str) -> Connection:
         """Return a connection to a program, as soon as it has created its socket."""
+        known_servers.note_private(f"unix:{path}")
 
         def attempt() -> Optional[Connection]:
             try:

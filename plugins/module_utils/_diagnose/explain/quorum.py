@@ -43,7 +43,7 @@ def readable(
             view = stack.enter_context(CorrectingProxy(member.server, folder, None, deadlines[name]))
             chosen[name] = [view.remote]
         elif member.is_leader or not leader_only:
-            chosen[name] = [member.server.remote]
+            chosen[name] = polls[name].responding()
 
     if without_quorum:
         return chosen, [_no_quorum(without_quorum, remotes)]

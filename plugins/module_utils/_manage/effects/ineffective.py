@@ -350,7 +350,7 @@ def _unassigned(northbound: Client, southbound: Callable[[], Client], uuids: Col
     if forgotten:
         # OVN 26.03.1 chooses no address for a port that is created together with its switch. If this column changes, it
         # does, and replaces the value.
-        northbound.transact([_reset_dynamic_addresses(uuid) for uuid in forgotten])
+        northbound.transact_with_retry([_reset_dynamic_addresses(uuid) for uuid in forgotten])
         synchronise(northbound, "sb", southbound)
         ports = _without_dynamic_ip(northbound, uuids)
     view = View(northbound, {"Logical_Switch": ("name", "other_config")})

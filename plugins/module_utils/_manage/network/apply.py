@@ -109,7 +109,7 @@ def apply_network(
     record = record or Record()
     attempt = _Attempt(client, network, chassis, guards)
     try:
-        outcome = apply_source(client, attempt.source, record=record, **options)
+        outcome = apply_source(client, attempt.source, record=record, what=f"network {network.name}", **options)
     except TaskError as e:
         if record.is_written:
             e.warnings += attempt.losses()

@@ -91,6 +91,7 @@ def apply_source(
     record: Optional[Record] = None,
     refuse: Collection[str] = (),
     checks_matches: bool = True,
+    what: str = "topology",
 ) -> TopologyOutcome:
     """Apply a document to the database, in one guarded transaction.
 
@@ -103,10 +104,11 @@ def apply_source(
     :param record: who makes the change, what it must be, and where its backup goes.
     :param refuse: problems that the ACLs of the document's switches and port groups must not have afterwards.
     :param checks_matches: the `check_match` option.
+    :param what: the name of the document in the errors of the database.
     :raises InvalidValue: lists all errors in the document.
     """
     record = record or Record()
-    writer = _Writer(client, source, record, check, expected, wait, refuse, checks_matches)
+    writer = _Writer(client, source, record, check, expected, wait, refuse, checks_matches, what)
     with record.writing(client):
         transactions = writer.write_in_batches(batch) if batch and not check else [writer.write_whole()]
     newest = _newest_change(transactions)
@@ -141,13 +143,14 @@ class _Writer:
     wait: str
     refuse: Collection[str]
     checks_matches: bool
+    what: str
 
     def write_whole(self, owned: Optional[int] = None) -> Done[TreePlan]:
         """Write the whole document in one transaction.
 
         :param owned: the number of the owner's rows before the task, if batches have changed it.
         """
-        return commit(self.client, partial(self._plan_whole, owned), self._request, "topology")
+        return commit(self.client, partial(self._plan_whole, owned), self._request, self.what)
 
     def write_in_batches(self, size: int) -> list[Done[TreePlan]]:
         """Write the document in batches, and then as a whole, which prunes."""
@@ -162,7 +165,7 @@ class _Writer:
             attempt = partial(_plan_reliably, self.client, partial(DocumentSource, roots, without_prune))
             # a batch that is only valid with later rows or removals is left to the last transaction
             with suppress(InvalidValue, Conflict):
-                transactions.append(commit(self.client, attempt, partial(self._request, is_batch=True), "topology"))
+                transactions.append(commit(self.client, attempt, partial(self._request, is_batch=True), self.what))
         transactions.append(self.write_whole(whole.owned))
         return transactions
 

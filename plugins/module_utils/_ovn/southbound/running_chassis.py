@@ -15,7 +15,7 @@ from ..._base.errors import Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.time_limit import wait_until
 from .read import GLOBAL, PRIVATE, Progress, chassis_report, native_rows
-from .wait import increment, incremented
+from .wait import request_report
 
 POLL = 0.1  # seconds between two reads
 WAIT_SHARE = 1 / 3  # of the time until the deadline
@@ -33,7 +33,7 @@ def running_chassis(northbound: Client, southbound: Client, names: Collection[st
     """
     target = None
     if contact and names:
-        target = incremented(northbound, northbound.transact(increment(northbound, "hv")))
+        target = request_report(northbound, "hv")
     end = time.monotonic() + (southbound.deadline - time.monotonic()) * WAIT_SHARE
     running: set[str] = set()
     has_target = False  # whether the number has reached the Southbound

@@ -11,7 +11,7 @@ from contextlib import closing, suppress
 from functools import partial
 from typing import Any, Callable, NamedTuple
 
-from ..._base.errors import ConnectFailed, GuardFailed, InvalidValue, NotFound, SchemaMismatch, TaskError, Timeout
+from ..._base.errors import GuardFailed, InvalidValue, NotFound, SchemaMismatch, TaskError, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.text import few
 from ..._base.time_limit import wait_until
@@ -105,9 +105,14 @@ def incremented(client: Client, results: list[dict[str, Any]]) -> int:
     return int(rows[0][counter.requested])
 
 
+def request_report(client: Client, level: str) -> int:
+    """Increment the number in a transaction of its own, and return it. A second increment does no harm."""
+    return incremented(client, client.transact_with_retry(increment(client, level)))
+
+
 def synchronise(client: Client, level: str, southbound: Callable[[], Client]) -> int:
     """Wait until the current content of the database is applied; return the number that was waited for."""
-    target = incremented(client, client.transact(increment(client, level)))
+    target = request_report(client, level)
     wait_for(client, level, target, southbound)
     return target
 
@@ -118,6 +123,7 @@ def wait_for(client: Client, level: str, target: int, southbound: Callable[[], C
     :param southbound: creates a client of the Southbound, to check that it has the change, and to find the late
         chassis.
     :raises InvalidValue: chassis are configured not to report that they have applied a change.
+    :raises ConnectFailed: the database was unreachable until the deadline, so the daemons' state is unknown.
     :raises Timeout: lists the late chassis, or the rows for which the Southbound rejects the changes of ovn-northd.
     """
     counter = COUNTERS[client.database]
@@ -162,14 +168,11 @@ def _follow(client: Client, counter: Counter, level: str, target: int) -> dict[s
                 break
             if state[counter.reached[level]] < target:
                 until = {"timeout": int(left * 1000), "until": "!=", "rows": rows}
-                client.transact(
+                client.transact_with_retry(
                     [{"op": "wait", "table": counter.table, "where": [], "columns": list(columns), **until}]
                 )
         except (GuardFailed, Timeout):
             break
-        except ConnectFailed:
-            if time.monotonic() >= client.deadline:
-                break
     return state
 
 

@@ -19,7 +19,6 @@ from ..reachability.every_packet import traces
 from ..reachability.rule import PACKETS, SIMULATION, Observation, Ruling, who_is_right
 from ..sandbox.site import CompiledSite
 from ..trace.program import Program, TracedServer
-from ..trace.reader import Reader
 from ..trace.report import deciding_step
 from ..trace.rows import hints, read_rows, rows_met, rows_of
 from ..trace.tracer import Traced, Tracer
@@ -69,8 +68,8 @@ class Witness:
         self._timeout = timeout
 
     @cached_property
-    def _southbound(self) -> Reader:
-        return self._stack.enter_context(closing(Reader("OVN_Southbound", [self.site.remote], timeout=self._timeout())))
+    def _southbound(self) -> Client:
+        return self._stack.enter_context(closing(Client("OVN_Southbound", [self.site.remote], timeout=self._timeout())))
 
     @cached_property
     def _northbound(self) -> Client:

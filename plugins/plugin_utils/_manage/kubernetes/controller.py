@@ -23,7 +23,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.connection import Tls
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.wait import increment, incremented
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.wait import request_report
 
 from .addresses import Leases, is_balancer, published
 from .api import Api, ApiError, Store
@@ -179,8 +179,7 @@ class Controller:
         self._refused = cluster.refused
         released = cluster.leases.released
         if released and not self._barrier and (cluster.is_short or len(released) >= RELEASED):
-            results = self._northbound.transact(increment(self._northbound, "hv"))
-            self._barrier = _Barrier(incremented(self._northbound, results), released)
+            self._barrier = _Barrier(request_report(self._northbound, "hv"), released)
         self._publish(objects, cluster)
         return cluster.leases
 

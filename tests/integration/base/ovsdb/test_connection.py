@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import resource
 import socket
 import threading
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -19,7 +21,7 @@ from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
 from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import EXPIRING_TIMEOUT, TASK_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 SWITCH = {"name": "web"}
@@ -110,6 +112,17 @@ def test_leader_whose_disk_is_full(cluster: Cluster) -> None:
     assert len(cluster.rows("Logical_Switch_Port")) == 1
 
 
+def test_hung_leader_is_left(cluster: Cluster) -> None:
+    with closing(_client.Client(cluster.database, cluster.remotes, timeout=TASK_TIMEOUT)) as client:
+        leader = next(member for member in cluster.members if member.remote == client.server().remote)
+        leader.daemon.pause()
+        try:
+            assert client.select(_client.Select("Logical_Switch", (), ("name",))) == [[]]
+            assert client.remote != leader.remote
+        finally:
+            leader.daemon.resume()
+
+
 def test_no_majority(cluster: Cluster) -> None:
     leader = cluster.leader()
     for member in cluster.members:
@@ -155,6 +168,26 @@ def test_server_returns_after_a_lost_reply(nb: Ovsdb) -> None:
     with Relay(nb.socket, cut_at=b'"op":"insert"', refuse=True) as relay:
         assert run_module("logical_switch", {**SWITCH, "remotes": [relay.remote]})["changed"] is True
     assert len(nb.rows("Logical_Switch")) == 1
+
+
+@pytest.mark.parametrize("request_text", [b'"monitor_cond"', b'"op":"select"'])
+def test_server_returns_after_a_broken_read(nb: Ovsdb, request_text: bytes) -> None:
+    with Relay(nb.socket, cut_at=request_text, refuse=True) as relay:
+        run_module("topology_info", {"remotes": [relay.remote]})
+        assert relay.cuts == 1
+
+
+def test_full_database_disk(directory: Path, sb: Ovsdb) -> None:
+    server = Ovsdb(directory, schemas("ovn-nb")[0])
+    try:
+        resource.prlimit(server.daemon.pid, resource.RLIMIT_FSIZE, (0, 0))
+        options = {"remotes": server.remotes, "sb_remotes": sb.remotes, "name": "shop"}
+        options["subnets"] = {"web": {"cidr": "10.0.0.0/24"}}
+        result = run_module("network", options, fails="transaction_failed", warnings=True)
+    finally:
+        server.stop()
+    assert result["msg"].startswith("network shop: ")
+    assert "free space on the disk" in result["msg"]
 
 
 # -- servers that cannot be reached --------------------------------------------------------

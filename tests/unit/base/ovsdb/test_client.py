@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import socket
+import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -14,7 +15,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base import errors
-from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import connection
+from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import connection, known_servers
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import PATIENCE, Client, Select
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.remotes import parse_remotes
 from ansible_collections.northbound.ovn.tests.support.fakes.scripted_server import (
@@ -36,6 +37,7 @@ _clients: list[Client] = []
 
 @pytest.fixture(autouse=True)
 def _closed() -> Iterator[None]:
+    known_servers.forget()
     yield
     while _clients:
         _clients.pop().close()
@@ -159,11 +161,91 @@ def test_broken_reply_and_reconnection() -> None:
 
     with ScriptedServer(cut, healthy) as peer:
         ours = client(peer.remote)
-        with pytest.raises(errors.ConnectionLost) as caught:
-            ours.select(NAMES)
-        assert caught.value.remote == peer.remote
         assert ours.select(NAMES) == [ROWS]
         assert peer.connections == 2
+
+    with ScriptedServer(cut, healthy) as peer:
+        with pytest.raises(errors.ConnectionLost) as caught:
+            client(peer.remote).transact([{"op": "comment", "comment": "a write is not repeated"}])
+        assert caught.value.remote == peer.remote
+        assert peer.connections == 1
+
+
+def test_read_that_always_breaks_ends_at_the_deadline() -> None:
+    with ScriptedServer(responding(lambda session, request: session.close_connection())) as peer, promptly():
+        with pytest.raises(errors.ConnectFailed):
+            select_names(peer, timeout=EXPIRING_TIMEOUT)
+        assert peer.connections < 20 * EXPIRING_TIMEOUT
+
+
+def test_write_after_the_server_has_closed_the_idle_connection() -> None:
+    """A server does so if its probe gets no answer during a long plan. The write is sent once, and is not in doubt."""
+    has_closed = threading.Event()
+
+    def impatient(session: Session) -> None:
+        session.send_status()
+        session.send(b'{"method":"echo","params":[],"id":"echo"}')
+        session.close_connection()
+        has_closed.set()
+
+    with ScriptedServer(impatient, healthy) as peer:
+        ours = client(peer.remote)
+        assert ours.schema
+        wait_for(has_closed.is_set, "the server has closed the connection")
+        assert ours.transact([{"op": "comment", "comment": "x"}]) == [{"rows": ROWS}]
+
+
+def test_member_that_is_behind_is_not_read() -> None:
+    def ahead(session: Session) -> None:
+        session.send_status(index=5)
+        request = session.receive()
+        session.report_change(index=7)
+        session.respond(request, {"rows": ROWS})
+        session.receive()
+
+    def with_index(index: int, rows: list[dict[str, str]]) -> Callable[[Session], None]:
+        def script(session: Session) -> None:
+            session.send_status(index=index)
+            session.respond(session.receive(), {"rows": rows})
+
+        return script
+
+    with ScriptedServer(ahead, with_index(6, []), with_index(7, ROWS)) as peer:
+        ours = client(peer.remote)
+        assert ours.select(NAMES) == [ROWS]
+        assert ours.select(NAMES) == [ROWS]
+        assert peer.connections == 3
+
+
+def test_large_write_to_a_server_that_first_sends_many_updates() -> None:
+    def busy(session: Session) -> None:
+        session.send_status()
+        session.wait_for_data()
+        for index in range(200):
+            session.report_change(index=index, padding="x" * 100_000)
+        session.respond(session.receive(), {})
+
+    with ScriptedServer(busy) as peer, promptly():
+        assert client(peer.remote).transact([{"op": "comment", "comment": "x" * 10_000_000}]) == [{}]
+
+
+def test_busy_leader_is_not_left(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(f"{Client.__module__}.SILENT_LEADER", 0.01)
+    questions = threading.Semaphore(0)
+
+    def asked(session: Session) -> None:
+        questions.release()
+        follower(session)
+
+    def busy(session: Session) -> None:
+        session.send_status(sid=["uuid", CLUSTER])
+        request = session.receive()
+        for dummy in range(3):
+            assert questions.acquire(timeout=TASK_TIMEOUT)
+        session.respond(request, {"rows": ROWS})
+
+    with ScriptedServer(asked) as other, ScriptedServer(busy) as leader:
+        assert client(other.remote, leader.remote).transact([NAMES.operation()]) == [{"rows": ROWS}]
 
 
 def test_follower_is_skipped() -> None:
@@ -209,7 +291,7 @@ def test_disconnected_leader() -> None:
     def disconnected(session: Session) -> None:
         session.send_status()
         session.receive()
-        session.report_disconnection()
+        session.report_change(connected=False)
         session.receive()
 
     with ScriptedServer(disconnected, follower) as old, ScriptedServer(follower, healthy) as new, promptly():
@@ -236,18 +318,39 @@ def test_no_suitable_member(status: dict[str, Any], words: str, monkeypatch: pyt
         assert caught.value.code == "not_leader"
 
 
-def test_wrong_database_name() -> None:
-    """Waiting does not help with a wrong port."""
+def without_the_database(*names: str) -> Callable[[Session], None]:
+    """Return a script for a server whose `_Server` lacks the database at first, and then lists `names`."""
 
     def script(session: Session) -> None:
         session.send_tables(session.receive(), {})
+        session.respond(session.receive(), {"rows": [{"name": name} for name in names]})
 
+    return script
+
+
+def test_wrong_database_name() -> None:
+    """Waiting does not help with a wrong port."""
     with (
-        ScriptedServer(script) as peer,
+        ScriptedServer(without_the_database("_Server", "OVN_Southbound")) as peer,
         promptly(),
         pytest.raises(errors.ConnectFailed, match=f"{peer.remote} has no database {DATABASE}"),
     ):
         select_names(peer)
+
+
+@pytest.mark.parametrize("names", [(), ("_Server", DATABASE)])
+def test_starting_server(names: tuple[str, ...]) -> None:
+    with ScriptedServer(without_the_database(*names), healthy) as peer:
+        assert select_names(peer) == ROWS
+
+
+def test_first_connection_is_closed() -> None:
+    with ScriptedServer(Session.close_connection, healthy) as peer:
+        assert select_names(peer) == ROWS
+    with ScriptedServer(Session.close_connection) as peer, promptly():
+        known_servers.forget()  # the port may be the same
+        with pytest.raises(errors.ConnectFailed):
+            select_names(peer)
 
 
 @pytest.fixture(name="refusing")

@@ -123,7 +123,7 @@ class SyncState:
             "rows": rows,
         }
         try:
-            client.transact([wait])
+            client.transact_with_retry([wait])
         except (GuardFailed, Timeout):
             return True
         return False
