@@ -302,9 +302,9 @@
     groups_allow_nothing:
       level: inform
       meaning: The security groups of a workload only drop or reject.
-    key_without_value:
-      level: inform
-      meaning: A key has no value, so its default applies.
+    groups_omitted:
+      level: stop
+      meaning: A workload that is reachable from outside its network would lose its protection, because its `groups` key was deleted.
     listener_unusable:
       level: inform
       meaning: The rules let no client use a load balancer or forward.

@@ -26,7 +26,7 @@
         workloads:
           web-1: {subnet: web, groups: [web], floating_ip: auto}
           web-2: {subnet: web, groups: [web], floating_ip: auto}
-          admin-1: {subnet: web, floating_ip: auto}
+          admin-1: {subnet: web, groups: [], floating_ip: auto}
           db-1: {subnet: db, groups: [db]}
           batch-1: {subnet: db, forward: {40000: 80, 40000/udp: 80}}
         load_balancers:

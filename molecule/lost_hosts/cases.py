@@ -38,7 +38,7 @@ CRM = {
     "name": "crm",
     "uplink": UPLINK,
     "subnets": {"services": {"cidr": "10.20.1.0/24"}},
-    "workloads": {"api-1": {"groups": ["api"]}, "open-1": {}},
+    "workloads": {"api-1": {"groups": ["api"]}, "open-1": {"groups": []}},
     "load_balancers": {"api": {"address": "203.0.113.30", "port": 443, "to": {"group": "api"}, "health_check": False}},
     "security_groups": {
         "api": [{"direction": "ingress", "protocol": "tcp", "ports": [443], "from": {"group": "shop/web"}}]
@@ -217,7 +217,7 @@ def test_outside_machine_has_a_floating_ip(site):
 
 
 def test_causes_between_networks(site):
-    workloads = {**SHOP["workloads"], "vpn": {"routes": ["172.16.0.0/16"]}}
+    workloads = {**SHOP["workloads"], "vpn": {"routes": ["172.16.0.0/16"], "groups": []}}
     site.module("c1", "network", **{**SHOP, "workloads": workloads}, peers={"crm": {"cidr": "10.20.0.0/16"}})
     site.module("c1", "network", **CRM, wait="hv")
     attach(site, "h1", ["job-1", "api-1"])

@@ -32,7 +32,10 @@ SECOND = {
         "dns": [],
     },
     "subnets": {"main": {"cidr": ["198.51.100.32/28", "fd00:2::/64"], "outside": {"ipv4": "routed", "ipv6": "nat"}}},
-    "workloads": {"mail": {"address": "198.51.100.40", "floating_ip": "2001:db8:1:0:2::9"}, "api": {}},
+    "workloads": {
+        "mail": {"address": "198.51.100.40", "floating_ip": "2001:db8:1:0:2::9", "groups": []},
+        "api": {"groups": []},
+    },
     "load_balancers": {
         "pool": {"port": 80, "address": ["198.51.100.15", "2001:db8:1:0:2::80"], "to": {"workloads": ["api"]}}
     },

@@ -17,7 +17,7 @@
         subnets:
           main: {cidr: [10.1.0.0/24, "fd00:1::/64"], outside: {ipv4: nat, ipv6: nat}}
         workloads:
-          web-1: {subnet: main, floating_ip: [192.168.250.20, "fd00:250::20"]}
+          web-1: {subnet: main, groups: [], floating_ip: [192.168.250.20, "fd00:250::20"]}
         wait: hv
 
     - name: Create the network in the Linux bridge
@@ -31,7 +31,7 @@
         subnets:
           main: {cidr: 10.2.0.0/24}
         workloads:
-          web-2: {subnet: main, floating_ip: "{{ lab_net }}.0.120"}
+          web-2: {subnet: main, groups: [], floating_ip: "{{ lab_net }}.0.120"}
         wait: hv
 
 - name: Start the workloads and the servers

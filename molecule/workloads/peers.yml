@@ -25,7 +25,7 @@
         workloads:
           app: {groups: [apps]}
           job: {groups: [jobs]}
-          wiki: {}
+          wiki: {groups: []}
         security_groups:
           apps: [{direction: egress, protocol: tcp, to: [{group: crm/pg}, {workload: wiki}]}]
           jobs: [{direction: egress}, {direction: egress, action: reject, to: [10.0.0.0/8]}]

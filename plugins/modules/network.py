@@ -71,8 +71,8 @@ options:
       - "C(cidr): An IPv4 subnet, an IPv6 subnet, or one of each. Required."
       - "C(gateway): The guests' default gateway. In an isolated subnet, this is a workload's address. In a physical
         subnet, it is the address of an existing router. Default: the first address."
-      - "C(addresses): The address pool for workloads. Required in a physical subnet, unless you set C(vlan) or
-        C(dhcp.server). Default: the whole subnet, or its first 65,535 addresses for IPv6."
+      - "C(addresses): The address pool for workloads. Required in a physical subnet, unless you set each workload's
+        C(address). Default: the whole subnet, or its first 65,535 addresses for IPv6."
       - "C(dns): The guests' DNS servers. Default: the uplink's servers, if the subnet can reach them."
       - "C(domain): The workloads' DNS domain. Default: C(NETWORK.internal)."
       - "C(mtu): The guests' MTU. IPv6 needs at least 1280. Default: the largest that fits the tunnels, up to 1500;
@@ -85,7 +85,8 @@ options:
       - "C(link_local): The link-local IPv6 addresses that port security permits. C(any) works with all guests, but lets
         a guest claim a neighbor's address. C(eui64) permits only the address derived from the MAC address. Default:
         C(any), or C(eui64) in a physical subnet."
-      - "C(groups): Security groups for every workload in the subnet."
+      - "C(groups): Security groups for every workload in the subnet. Write C([]) to leave workloads without their own
+        groups open on purpose."
       - "C(dhcp): Whether OVN provides DHCP, DHCPv6 and router advertisements. Use a dictionary to change their
         settings. Default: C(true)."
       - "C(outside.ipv4): How IPv4 packets reach the uplink. Default: C(nat)."
@@ -106,7 +107,9 @@ options:
       - The virtual machine and container interfaces by name. A name with a range, such as C(web-[1:3]), expands to
         several workloads.
       - "C(subnet): The workload's subnet. Required if the network has several subnets. Default: the only subnet."
-      - "C(groups): The workload's security groups. A workload without a group is not filtered."
+      - "C(groups): The workload's security groups, in addition to its subnet's. Required here or on the subnet if the
+        workload has a floating IP, or if its subnet is routed, physical or shared with a peer. Write C([]) for none,
+        which leaves all ports open unless the subnet has groups."
       - "C(floating_ip): The workload's public addresses on the uplink. C(auto) assigns them from the uplink's pool."
       - "C(forward): Forwards ports on the router's public address to ports on the workload."
       - "C(address): The workload's addresses in the subnet. Default: assigned automatically, then kept."

@@ -171,6 +171,11 @@ def subnet_of(word: str) -> Optional[SubnetRange]:
     return SubnetRange(address & ~hosts, address | hosts, f"{text_of(address & ~hosts)}/{prefix}")
 
 
+def without_host_prefix(word: str) -> str:
+    """Return the bare address for an IPv4 address with /32 or an IPv6 address with /128, and other words unchanged."""
+    return word.removesuffix("/128" if ":" in word else "/32")
+
+
 def is_link_local(number: int) -> bool:
     """Whether an address from `number_of` is in 169.254.0.0/16 or fe80::/10."""
     return number >> 16 == 0xA9FE or number >> 118 == (IPV6 >> 118) + (0xFE80 >> 6)

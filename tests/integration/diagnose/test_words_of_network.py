@@ -41,8 +41,8 @@ CRM = {
     },
     "workloads": {
         "pg-1": {"subnet": "data", "groups": ["pg"], "address": ["10.20.1.5", "fd00:20::5"], "names": ["primary"]},
-        "backup": {"subnet": "admin", "address": "10.20.2.5"},
-        "archive": {"subnet": "far", "address": "10.21.0.5"},
+        "backup": {"subnet": "admin", "address": "10.20.2.5", "groups": []},
+        "archive": {"subnet": "far", "address": "10.21.0.5", "groups": []},
     },
     "load_balancers": {
         "sql": _balancer("10.20.1.80", "data", "pg-1"),
@@ -69,8 +69,8 @@ STORE = {
     "workloads": {
         "front": {"subnet": "web", "groups": ["web"], "address": "10.10.1.5"},
         "guest": {"subnet": "web", "groups": ["guests"], "address": "10.10.1.6"},
-        "vpn": {"subnet": "web", "routes": ["172.16.0.0/16"], "address": "10.10.1.7"},
-        "redis": {"subnet": "cache", "address": "10.10.2.5"},
+        "vpn": {"subnet": "web", "routes": ["172.16.0.0/16"], "address": "10.10.1.7", "groups": []},
+        "redis": {"subnet": "cache", "address": "10.10.2.5", "groups": []},
         "desk": {"subnet": "office", "address": "10.10.0.5"},
     },
     "security_groups": {
@@ -93,7 +93,7 @@ STORE = {
 HR = {
     "name": "hr",
     "subnets": {"main": {"cidr": "10.30.0.0/24"}},
-    "workloads": {"payroll": {"address": "10.30.0.5"}},
+    "workloads": {"payroll": {"address": "10.30.0.5", "groups": []}},
     "peers": {"crm": {"cidr": "10.0.0.0/8"}},
 }
 CI = {
@@ -138,7 +138,7 @@ COPIES = [
         "subnets": {"range": {"cidr": "10.9.0.0/24"}},
         "workloads": {
             "attacker": {"address": "10.9.0.5"},
-            "target-1": {"address": "10.9.0.6", "floating_ip": "auto"},
+            "target-1": {"address": "10.9.0.6", "floating_ip": "auto", "groups": []},
             name: {"address": address},
         },
         "load_balancers": {"web": _balancer("10.9.0.80", "range", "target-1")},

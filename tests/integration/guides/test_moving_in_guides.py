@@ -32,7 +32,7 @@ def networks(request, directory, monkeypatch):
 @pytest.fixture
 def office():
     definition = yaml.safe_load(guide_block("guides/existing-vlan.md", "Describe the VLAN and its machines", "yaml"))
-    definition["workloads"]["pc"] = {"mac": "52:54:00:00:00:41", "address": "192.0.2.41"}
+    definition["workloads"]["pc"] = {"mac": "52:54:00:00:00:41", "address": "192.0.2.41", "groups": []}
     return definition
 
 
@@ -61,13 +61,17 @@ def test_no_address_is_invented(networks, office, key):
         ({"dhcp": {"server": None}}, "has no value"),
         ({"dhcp": {"server": "2001:db8:20::2"}}, "must be an IPv4 address"),
         ({"dhcp": {"server": "192.0.2.2", "lease_time": 600}}, "has no effect beside server"),
-        ({"physical": None, "vlan": None}, "needs physical"),
         ({"cidr": ["192.0.2.0/24", "2001:db8:20::/80"]}, "SLAAC requires a /64"),
     ],
 )
 def test_refused_subnet(networks, office, changes, words):
     office["subnets"]["servers"].update(changes)
     networks.refused(office, words)
+
+
+def test_dhcp_server_needs_a_physical_network(networks, office):
+    del office["subnets"]["servers"]["physical"], office["subnets"]["servers"]["vlan"]
+    networks.refused(office, "needs physical")
 
 
 def test_rule_cannot_name_random_addresses(networks, office):

@@ -138,8 +138,8 @@ def test_kinds_of_subnets(site: Networks) -> None:
     lab = NETWORKS["lab"]
     more = {
         "cache-2": {"subnet": "heartbeat"},
-        "proxy": {"subnet": "data", "floating_ip": "auto"},
-        "www": {"subnet": "apps", "floating_ip": "2001:db8::80"},
+        "proxy": {"subnet": "data", "floating_ip": "auto", "groups": []},
+        "www": {"subnet": "apps", "floating_ip": "2001:db8::80", "groups": []},
     }
     more["db"] = {"subnet": "data"}
     balancers = {
@@ -211,7 +211,7 @@ def test_networks_with_the_same_subnets_are_apart(site: Networks) -> None:
         workloads = {
             f"{name}-1": {"subnet": "main"},
             f"{name}-2": {"subnet": "more"},
-            f"{name}-open": {"subnet": "main", "floating_ip": "auto"},
+            f"{name}-open": {"subnet": "main", "floating_ip": "auto", "groups": []},
         }
         site.apply({"name": name, "uplink": DUAL_UPLINK, "subnets": subnets, "workloads": workloads, "wait": "sb"})
     everyone = {name: {"workloads": [f"{name}-{end}" for end in (1, 2, "open")]} for name in "ab"}
@@ -280,7 +280,7 @@ def test_rented_server(site: Networks) -> None:
         "uplink": {**DUAL_UPLINK, "gateway": ["192.0.2.254/24", "fe80::1/64"]},
         "subnets": {
             "main": {"cidr": ["10.1.0.0/24", "fd00:1::/64"]},
-            "vlan": {"cidr": "198.51.100.0/24", "physical": "public", "vlan": 7},
+            "vlan": {"cidr": "198.51.100.0/24", "physical": "public", "vlan": 7, "addresses": "198.51.100.0/24"},
         },
         "workloads": {
             "voice": {"subnet": "main", "forward": {"10000-10002/udp": "20000-20002"}},

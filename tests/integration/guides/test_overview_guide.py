@@ -73,7 +73,7 @@ def _site(directory: Path) -> Iterator[Site]:
 def test_table_and_two_networks(site: Site) -> None:
     """A second network has the same names and inside addresses."""
     assert [overview(_module(site, "network_info", {}), "text")] == _blocks("text")
-    workloads = {"web-1": {"port": "lab-1", "address": "10.1.0.11", "floating_ip": "192.0.2.21"}}
+    workloads = {"web-1": {"port": "lab-1", "address": "10.1.0.11", "floating_ip": "192.0.2.21", "groups": []}}
     _module(
         site,
         "network",

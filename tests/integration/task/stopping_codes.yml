@@ -8,6 +8,7 @@ tested_elsewhere:
   acl_drops_nothing: tests/integration/ovn/match/test_harmful_rules.py
   contradicting_rules: tests/integration/ovn/match/test_harmful_rules.py
   drop_rule_skipped: tests/integration/ovn/match/test_harmful_rules.py
+  groups_omitted: tests/integration/manage/network/test_exposure.py
   health_check_incomplete: tests/integration/manage/rows/test_load_balancer_checks.py
   match_crashes_ovn: tests/integration/ovn/match/test_harmful_rules.py
   match_field_ignored: tests/integration/ovn/match/test_harmful_rules.py

@@ -19,7 +19,10 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 
 def shop(subnet: str = "main", cidr: str = "10.1.1.0/24", **changes: Any) -> dict[str, Any]:
-    keys = {"subnets": {subnet: {"cidr": cidr}}, "workloads": {"db-1": {"floating_ip": "auto"}, "stopped": {}}}
+    keys = {
+        "subnets": {subnet: {"cidr": cidr, "groups": []}},
+        "workloads": {"db-1": {"floating_ip": "auto", "groups": []}, "stopped": {}},
+    }
     return team("shop", **{**keys, **changes})
 
 
@@ -94,7 +97,7 @@ def test_subnet_keeps_its_gateway_and_switch(site: Networks) -> None:
 def test_prefix_that_goes_to_another_subnet(site: Networks) -> None:
     site.apply(shop(cidr="10.1.0.0/23"))
     subnets = {"main": {"cidr": "10.1.1.0/24"}, "new": {"cidr": "10.1.0.0/24"}}
-    workloads = {"db-1": {"subnet": "main", "floating_ip": "auto"}}
+    workloads = {"db-1": {"subnet": "main", "floating_ip": "auto", "groups": []}}
     site.apply(shop(subnets=subnets, workloads=workloads), warns="it looks for 10.1.0.0/24 in its own subnet")
 
 

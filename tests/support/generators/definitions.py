@@ -19,8 +19,11 @@ def _some(chance: random.Random, **choices: list[Any]) -> Options:
 
 def _subnet(chance: random.Random, number: int, **fixed: Any) -> Options:
     dhcp = _some(chance, lease_time=[600], next_server=["10.0.0.5"], bootfile_name=["pxe"])
+    cidrs = [f"10.{number}.0.0/24", f"fd00:{number}::/64"][: chance.randint(1, 2)]
+    if "physical" in fixed:
+        fixed["addresses"] = list(cidrs)
     return {
-        "cidr": [f"10.{number}.0.0/24", f"fd00:{number}::/64"][: chance.randint(1, 2)],
+        "cidr": cidrs,
         **_some(chance, dns=[["10.0.0.53"]], domain=["example.com"], mtu=[1300], dhcp=[False, dhcp]),
         **_some(chance, link_local=["any", "eui64"], groups=[["web"]]),
         **fixed,
@@ -41,7 +44,7 @@ def _workload(chance: random.Random, number: int, subnet: str) -> Options:
     if subnet in ("front", "back-end"):
         forward = {f"{2000 + number}/udp": 53}
         options.update(_some(chance, floating_ip=["auto"], forward=[forward], routes=[[f"172.16.{number}.0/24"]]))
-    return {"subnet": subnet, **options}
+    return {"subnet": subnet, "groups": [], **options}
 
 
 def _rule(chance: random.Random, port: int) -> Options:

@@ -20,7 +20,7 @@ SUBNETS = {
     "both": {"cidr": ["10.2.0.0/28", "fd00:2::/124"]},
     "six": {"cidr": "fd00:3::/124", "dns": []},
     "alone": {"cidr": "10.1.0.0/28", "isolated": True},
-    "vlan": {"cidr": "198.51.100.0/27", "physical": "public", "vlan": 7},
+    "vlan": {"cidr": "198.51.100.0/27", "physical": "public", "vlan": 7, "addresses": "198.51.100.0/27"},
 }
 RULES = {
     "web": [{"direction": "ingress", "protocol": "tcp", "ports": [80]}],

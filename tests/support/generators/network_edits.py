@@ -42,7 +42,7 @@ workloads:
     {subnet: web, address: 172.29.1.11, mac: "02:00:00:00:01:11", groups: [open, web], floating_ip: 172.29.99.11,
      forward: {2222: 7000}, port_security: [172.29.1.100], routes: [172.29.50.0/24]}
   db-1: {subnet: web, address: 172.29.1.12, mac: "02:00:00:00:01:12", groups: [db]}
-  client: {subnet: office, address: 172.29.2.13}
+  client: {subnet: office, address: 172.29.2.13, groups: []}
 load_balancers:
   website: {port: 80, address: 172.29.99.80, health_check: false, to: {group: open, port: 7000}}
 security_groups:

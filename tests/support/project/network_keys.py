@@ -17,7 +17,6 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.def
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.from_file import TASK_OPTIONS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.key_types import (
     BOOLEAN,
-    NULL,
     Key,
     Schema,
     Section,
@@ -86,11 +85,8 @@ def reference_page() -> str:
 def _section_schema(section: type[Section]) -> Schema:
     properties = {}
     for name, key in section.by_name.items():
-        alternatives = [key.type.schema]
-        if not key.required and section is not keys.NetworkKeys:
-            alternatives.append(NULL)
         examples = [yaml.safe_load(key.example)]
-        properties[name] = {"description": _description(key), "examples": examples, **_compact(either(*alternatives))}
+        properties[name] = {"description": _description(key), "examples": examples, **_compact(either(key.type.schema))}
     required = [name for name, key in section.by_name.items() if key.required]
     return {"type": "object", "additionalProperties": False, "required": required, "properties": properties}
 

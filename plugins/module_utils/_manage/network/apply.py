@@ -38,6 +38,7 @@ from .allocation.subnet_identity import keep_health_check_sources, renamed_switc
 from .checks.addresses import hidden_routed_addresses, taken_shared_addresses
 from .checks.external_dhcp import filtered_server_warnings, unknown_address_warnings
 from .checks.listeners import crowded_port_warnings, listener_warnings
+from .checks.omitted_groups import omitted_groups
 from .checks.prune_limit import prune_limit
 from .checks.rules import flood_warnings, rule_warnings
 from .checks.shared_segments import shared_segments
@@ -54,6 +55,7 @@ from .definition.model import DesiredNetwork
 from .generate.compile import CompiledNetwork, SiteFacts, compile_network
 from .generate.document import SourcedDocument
 from .generate.peer_snat import changed_sets_of_peers, new_public_addresses, public_addresses
+from .generate.port_security import keep_port_security
 from .generate.row_names import new_names, repairs
 from .results import network_results
 from .wording import NetworkWording
@@ -173,6 +175,8 @@ class _Attempt:
 
         rows = compile_network(network, allocation, site)
         self._keep_switches(rows, renamed_switches(network, stored))
+        if any(workload.permitted for workload in network.workloads.values()):
+            keep_port_security(rows, stored)
         matches = Matches()
         problems = Problems(matches, NetworkWording(network, rows), rows.is_canonical)
         self.nodes = nodes(rows.document, problems)
@@ -211,6 +215,7 @@ class _Attempt:
         allocation = self.compiled.allocation
         site = self.compiled.site
         yield from network.warnings
+        yield from omitted_groups(network, stored)
         if self.chassis is not None:
             yield from chassis_warnings(network, site, self.chassis)
             yield from mtu_warnings(network, stored, self.chassis)

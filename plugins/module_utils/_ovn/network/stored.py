@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from functools import cached_property
 from typing import Any, Optional
 
-from ..._base.addresses import ips_of, macs_of, split_endpoint
+from ..._base.addresses import ips_of, macs_of, split_endpoint, without_host_prefix
 from .. import marks
 from .generated import is_audit, is_default_deny
 from .links import ANY_LINK_LOCAL, decode_subnets, decode_uplink, hidden_cidrs, in_order
@@ -316,7 +316,8 @@ def _port_security(port: NetworkRow) -> Texts:
         return ()
     derived = {*" ".join(port.values["addresses"]).split(), *_marked(port, marks.ROUTES), ANY_LINK_LOCAL}
     derived.update(word.partition("/")[0] for word in _marked(port, marks.ADDRESSES))
-    return in_order(word for word in " ".join(port.values["port_security"]).split() if word not in derived)
+    words = " ".join(port.values["port_security"]).split()
+    return in_order(without_host_prefix(word) for word in words if word not in derived)
 
 
 def _forwards_of(balancer: NetworkRow) -> Iterator[PortForward]:

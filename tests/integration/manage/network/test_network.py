@@ -37,7 +37,7 @@ def small(name: str, addresses: str = UPLINK["addresses"], **workload: Any) -> d
         "name": name,
         "uplink": {**UPLINK, "addresses": addresses},
         "subnets": {"a": {"cidr": "10.1.0.0/24"}},
-        "workloads": {f"{name}-1": workload},
+        "workloads": {f"{name}-1": {"groups": [], **workload}},
     }
 
 
@@ -498,19 +498,21 @@ WRONG = [
     (_subnet(cidr="192.0.2.0/25"), "192.0.2.0/24: overlaps 192.0.2.0/25 of subnets.x"),
     (_subnet(gateway="10.4.0.1"), "subnets.x.gateway: 10.4.0.1 must be among the hosts of 10.3.0.0/24"),
     (_subnet(vlan=5), "subnets.x.vlan: needs physical"),
-    (_subnet(physical="public"), "subnets.x.addresses: needs the free range"),
     (_subnet(isolated=True, outside="nat"), "subnets.x.outside: has no effect"),
     (_subnet(outside=False), "subnets.x.outside: False must be one of nat, routed, none"),
     (_workload(grups=["web"]), "workloads.x.grups: unknown key; did you mean groups?"),
     (_workload(subnet="wbe"), "workloads.x.subnet: 'wbe' is not in subnets; did you mean web?"),
-    (_workload(subnet=None), "workloads.x.subnet: is required"),
+    (shop(workloads={"x": {}}), "workloads.x.subnet: is required"),
     (_workload(groups=["admins"]), "workloads.x.groups: 'admins' is not in security_groups"),
     (_workload(address="10.2.0.5"), "workloads.x.address: 10.2.0.5 must be a host of 10.1.0.0/24"),
     (_workload(address="10.1.0.255"), "workloads.x.address: 10.1.0.255 must be a host of"),
     (_workload(address="fd00::5"), "workloads.x.address: fd00::5 needs IPv6 in subnets.web"),
     (_workload(mac=41135085296), "workloads.x.mac: 41135085296 is not a valid unicast MAC address; write it in quotes"),
     (_workload(mac="01:00:5e:00:00:01"), "is not a valid unicast MAC address"),
-    (_workload(floating_ip="203.0.113.1"), "workloads.x.floating_ip: 203.0.113.1 must be a host of 192.0.2.0/24"),
+    (
+        _workload(floating_ip="203.0.113.1", groups=[]),
+        "workloads.x.floating_ip: 203.0.113.1 must be a host of 192.0.2.0/24",
+    ),
     (_workload(port="web-1"), "workloads.x: workloads.web-1 has the port web-1 too"),
     (_workload(forward={"2222": 22, "2222/tcp": 23}), "workloads.x.forward: the port 2222 leads to both 22 and 23"),
     (_workload(forward={"1-2000": 22}), "workloads.x.forward: must have at most 1,000 ports"),

@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.network_databases import (
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 
-WITHOUT_DNS = {**UPLINK, "dns": None}
+WITHOUT_DNS = {key: value for key, value in UPLINK.items() if key != "dns"}
 
 
 @pytest.fixture(name="site")
@@ -69,7 +69,7 @@ def test_addresses_of_others_on_the_same_router(site: Networks, command: str) ->
         workloads={"old": {"address": "10.1.0.2"}},
     )
     site.apply(options)
-    options["workloads"]["new"] = {"floating_ip": "auto"}
+    options["workloads"]["new"] = {"floating_ip": "auto", "groups": []}
     site.apply(options, check=True)
     site.nb.ctl(*command.split())
     site.refused(options, "is full")

@@ -144,7 +144,7 @@ def remove_policies(site: Site, router: str, part_of_match: str) -> None:
 HUB: Row = {
     "name": "hub",
     "uplink": DUAL_UPLINK,
-    "subnets": {"data": {"cidr": ["10.9.0.0/24", "fd00:9::/64"]}},
+    "subnets": {"data": {"cidr": ["10.9.0.0/24", "fd00:9::/64"], "groups": []}},
     "workloads": {"pg-1": {"subnet": "data", "address": ["10.9.0.11", "fd00:9::11"]}, "pg-2": {"subnet": "data"}},
     "load_balancers": {"sql": balancer(9022, 22, ["pg-1", "pg-2"], subnet="data")},
     "peers": {"lab": {"cidr": ["10.0.0.0/13", "fd00:1::/48", "2001:db8:2::/48"]}},
@@ -167,7 +167,12 @@ def lab(groups: dict[str, list[Row]], members: dict[str, list[str]], outside: st
         "subnets": {
             "apps": {"cidr": ["10.1.0.0/24", "fd00:1::/64"]},
             "back": {"cidr": ["10.2.0.0/24", "2001:db8:2::/64"], "outside": outside},
-            "wire": {"cidr": ["198.51.100.0/24", "2001:db8:3::/64"], "physical": "public", "vlan": 200},
+            "wire": {
+                "cidr": ["198.51.100.0/24", "2001:db8:3::/64"],
+                "physical": "public",
+                "vlan": 200,
+                "addresses": ["198.51.100.0/24", "2001:db8:3::/112"],
+            },
             "island": {"cidr": ["10.4.0.0/24", "fd00:4::/64"], "isolated": True},
         },
         "workloads": workloads,
@@ -411,7 +416,7 @@ def side(name: str, peers: Row) -> Row:
     workloads: Row = {}
     for index, subnet in enumerate(("one", "two")):
         subnets[subnet] = {"cidr": [f"10.{number}.{index}.0/24", f"fd00:{number}:{index}::/64"]}
-        workloads[subnet] = {"subnet": subnet, "port_security": False}
+        workloads[subnet] = {"subnet": subnet, "port_security": False, "groups": []}
     workloads["one"].update(floating_ip="auto", forward={"2222": 22})
     workloads["two"]["routes"] = [f"10.{number}.9.0/24"]
     outside = f"100.64.{number}"
@@ -550,8 +555,8 @@ def stranger(name: str, number: int, outside: str) -> Row:
             "own": {"cidr": [f"10.2.{number}.0/24", f"2001:db8:2:{number}::/64"], "outside": outside},
         },
         "workloads": {
-            "www": {"subnet": "same", "floating_ip": "auto", "port_security": False},
-            "vpn": {"subnet": "own", "routes": [f"172.16.{number}.0/24"], "forward": {"2222": 22}},
+            "www": {"subnet": "same", "floating_ip": "auto", "port_security": False, "groups": []},
+            "vpn": {"subnet": "own", "routes": [f"172.16.{number}.0/24"], "forward": {"2222": 22}, "groups": []},
         },
         "load_balancers": {
             "inner": balancer(81, 80, ["www", "vpn"], subnet="own" if outside != "routed" else "same"),

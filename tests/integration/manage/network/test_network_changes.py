@@ -30,14 +30,14 @@ BANK = shop(
     uplink={"address": "192.0.2.10", "chassis": ["gw1", "gw2"]},
     subnets={
         "db": {"cidr": ["10.2.0.0/24", "fd00:2::/64"], "outside": "none"},
-        "open": {"cidr": "203.0.113.0/24", "outside": "routed"},
+        "open": {"cidr": "203.0.113.0/24", "outside": "routed", "groups": []},
         "alone": {"cidr": "10.1.0.0/24", "isolated": True},
         "printers": {"cidr": "198.51.100.0/24", "physical": "public", "vlan": 7},
     },
     workloads={
         "web-1": {"subnet": "web", "groups": ["web"], "address": "10.1.0.5", "floating_ip": "192.0.2.20"},
         "db-1": {"subnet": "db", "groups": ["db"], "address": ["10.2.0.5", "fd00:2::5"]},
-        "ssh": {"subnet": "web", "address": "10.1.0.9", "port": "vm-7", "forward": {2222: 22}},
+        "ssh": {"subnet": "web", "address": "10.1.0.9", "port": "vm-7", "forward": {2222: 22}, "groups": []},
         "twin": {"subnet": "alone", "address": "10.1.0.5"},
     },
     load_balancers={"website": {"port": 80, "address": "192.0.2.80", "to": {"group": "web"}}},
@@ -207,7 +207,7 @@ DENY_RULE = {
 HUB = {
     "name": "hub",
     "subnets": {"main": {"cidr": "10.50.0.0/24"}},
-    "workloads": {"ldap": {}},
+    "workloads": {"ldap": {"groups": []}},
     "load_balancers": {"dir": {"port": 389, "subnet": "main", "to": {"workloads": ["ldap"]}}},
     "peers": {"shop": {"cidr": "10.0.0.0/14", "load_balancers": ["cache"]}},
 }

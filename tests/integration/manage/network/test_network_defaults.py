@@ -94,7 +94,11 @@ def test_packets_fit_the_uplink(site: Networks, subnet_mtu: int, uplink: dict[st
 def test_interface_of_libvirt_has_the_mtu_of_its_subnet(site: Networks) -> None:
     subnets = {"web": {"cidr": "10.1.0.0/24"}, "lan": {"cidr": "10.2.0.0/24", "physical": "public", "vlan": 200}}
     made = site.apply(
-        {"name": "shop", "subnets": subnets, "workloads": {"web-1": {"subnet": "web"}, "lan-1": {"subnet": "lan"}}}
+        {
+            "name": "shop",
+            "subnets": subnets,
+            "workloads": {"web-1": {"subnet": "web"}, "lan-1": {"subnet": "lan", "address": "10.2.0.5", "groups": []}},
+        }
     )
     for name, mtu in (("web-1", 1442), ("lan-1", 1500)):
         assert f"<mtu size='{mtu}'/>" in made["workloads"][name]["libvirt"]["xml"]
@@ -102,13 +106,13 @@ def test_interface_of_libvirt_has_the_mtu_of_its_subnet(site: Networks) -> None:
 
 
 def test_link_local_addresses_by_kind_of_subnet(site: Networks) -> None:
-    physical = {"physical": "public", "vlan": 200}
+    physical = {"physical": "public", "vlan": 200, "groups": []}
     subnets = {
         "ipv4": {"cidr": "10.1.0.0/24"},
         "ipv6": {"cidr": "fd00:1::/64", "dns": []},
         "strict": {"cidr": "fd00:2::/64", "dns": [], "link_local": "eui64"},
-        "physical": {"cidr": "fd00:3::/64", **physical},
-        "trusting": {"cidr": "fd00:4::/64", **physical, "vlan": 201, "link_local": "any"},
+        "physical": {"cidr": "fd00:3::/64", "addresses": "fd00:3::/112", **physical},
+        "trusting": {"cidr": "fd00:4::/64", "addresses": "fd00:4::/112", **physical, "vlan": 201, "link_local": "any"},
     }
     site.apply(
         {

@@ -45,7 +45,9 @@ BANK = shop(
         "heartbeat": {"cidr": "10.3.0.0/24", "isolated": True},
         "printers": {"cidr": "198.51.100.0/24", "physical": "public", "vlan": 7, "addresses": "198.51.100.16/28"},
     },
-    workloads={"ssh": {"subnet": "web", "port": "vm-7", "forward": {2222: 22, 8443: 443}, "chassis": "gw1"}},
+    workloads={
+        "ssh": {"subnet": "web", "port": "vm-7", "forward": {2222: 22, 8443: 443}, "chassis": "gw1", "groups": []}
+    },
     load_balancers={"cache": {"port": 6379, "subnet": "web", "to": {"group": "web"}}},
     security_groups={"admin": [{"direction": "ingress", "protocol": "tcp", "ports": [22], "from": "10.9.0.0/24"}]},
     document={
@@ -104,7 +106,7 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
         ),
         (
             ("workloads", "ssh", "forward", 2222),
-            None,
+            2222,
             "changes the inside port of load balancers or forwards: 192.0.2.",
         ),
         (("load_balancers", "cache", "to", "group"), [], "takes all backends from load balancers: cache"),
@@ -115,7 +117,7 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
         ),
         (("workloads", "ssh", "chassis"), DROPPED, "lets any chassis run workloads: ssh"),
         (("document", "logical_routers"), DROPPED, "removes routes: 172.16.0.0/16"),
-        (("security_groups", "db"), None, "removes all rules of security groups: db"),
+        (("security_groups", "db"), [], "removes all rules of security groups: db"),
         (("workloads", "ssh", "port"), DROPPED, "need a new attachment: ssh"),
         (("workloads", "db-1", "groups"), [], "so that nothing filters them: db-1"),
         (("workloads", "db-1", "port_security"), False, "turns off the port security of workloads: db-1"),
@@ -188,17 +190,6 @@ def test_changes_that_lose_nothing(site: Networks) -> None:
         result = site.apply(options, check=True)
         assert (result["changed"], warning_texts(result, without=UNUSABLE)) == (True, [])
     assert "backup_file" in site.apply(changed(BANK, ("subnets", "web", "mtu"), 1300)), "it replaces a value"
-
-
-def test_key_without_a_value_warns_in_a_new_network(site: Networks) -> None:
-    for path, effect in (
-        (("workloads", "db-1", "groups"), "the workload is not filtered"),
-        (("subnets", "db", "outside"), "the subnet reaches the outside"),
-        (("subnets", "heartbeat", "isolated"), "the subnet is not isolated"),
-        (("subnets", "printers", "vlan"), "the subnet is in the untagged network"),
-        (("uplink", "vlan"), "the uplink is in the untagged network"),
-    ):
-        site.apply(changed(BANK, path, None), check=True, warns=f"{'.'.join(path)}: has no value, so {effect}")
 
 
 def test_rule_and_its_open_copy(site: Networks) -> None:
@@ -352,6 +343,9 @@ def random_team(name: str, number: int, chance: random.Random) -> dict[str, Any]
         {"physical": "public", "vlan": 10 + number},
     ]
     subnets = {f"s{n}": {"cidr": f"10.{n}.0.0/24", **kind} for n, kind in enumerate([{}, *chance.sample(kinds[1:], 2)])}
+    for subnet in subnets.values():
+        if "physical" in subnet:
+            subnet["addresses"] = subnet["cidr"]
     rule = {
         "direction": "ingress",
         "protocol": "tcp",

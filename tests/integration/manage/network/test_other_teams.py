@@ -19,7 +19,7 @@ WITH_RANGE = {**UPLINK, "addresses": ["192.0.2.10-192.0.2.99", "198.51.100.0/24"
 
 
 def in_vlan(name: str, workloads: dict[str, Any], **keys: Any) -> dict[str, Any]:
-    subnet = {"cidr": "10.7.0.0/28", "physical": "public", "vlan": 7, **keys}
+    subnet = {"cidr": "10.7.0.0/28", "physical": "public", "vlan": 7, "addresses": "10.7.0.0/28", "groups": [], **keys}
     return {"name": name, "subnets": {"lan": subnet}, "workloads": workloads}
 
 
@@ -28,8 +28,8 @@ def routed(name: str, cidr: str) -> dict[str, Any]:
 
 
 OFFICE = in_vlan("red", {}, gateway="10.7.0.14", dhcp={"server": "10.7.0.2"})
-ON_TAKEN_ADDRESS = team("blue", uplink=OTHER_ROUTER, workloads={"blue-1": {"floating_ip": "192.0.2.254"}})
-IN_ROUTED_RANGE = team("blue", uplink=WITH_RANGE, workloads={"blue-1": {"floating_ip": "198.51.100.9"}})
+ON_TAKEN_ADDRESS = team("blue", uplink=OTHER_ROUTER, workloads={"blue-1": {"floating_ip": "192.0.2.254", "groups": []}})
+IN_ROUTED_RANGE = team("blue", uplink=WITH_RANGE, workloads={"blue-1": {"floating_ip": "198.51.100.9", "groups": []}})
 
 
 @pytest.fixture(name="site")
@@ -79,7 +79,7 @@ def test_chosen_addresses(site: Networks) -> None:
 
     apply(site, routed("green", "198.51.100.0/25"))
     uplink = {**UPLINK, "addresses": "198.51.100.0-198.51.100.128", "address": "192.0.2.7"}
-    result = apply(site, team("grey", uplink=uplink, workloads={"grey-1": {"floating_ip": "auto"}}))
+    result = apply(site, team("grey", uplink=uplink, workloads={"grey-1": {"floating_ip": "auto", "groups": []}}))
     assert result["addresses"]["floating_ips"] == {"grey-1": ["198.51.100.128"]}
 
 

@@ -35,13 +35,13 @@ def team(name: str, outside: str, **peer: Any) -> Options:
             "main": {"cidr": [f"10.{own}.0.0/24", f"2001:db8:{own}::/64"], "outside": outside},
             "side": {"cidr": f"10.{own}.1.0/24"},
         },
-        "workloads": {f"{name}-1": {"subnet": "main"}, f"{name}-2": {"subnet": "side"}},
+        "workloads": {f"{name}-1": {"subnet": "main", "groups": []}, f"{name}-2": {"subnet": "side", "groups": []}},
         "peers": {other: {"cidr": [f"10.{theirs}.0.0/16", f"2001:db8:{theirs}::/48"], **peer}},
     }
 
 
 def published(options: Options) -> Options:
-    workloads = {**options["workloads"], "www": {"subnet": "main", "floating_ip": "auto"}}
+    workloads = {**options["workloads"], "www": {"subnet": "main", "floating_ip": "auto", "groups": []}}
     backends = {"workloads": "shop-1"}
     balancers = {"site": {"port": 80, "to": backends}, "status": {"port": 80, "to": backends, "address": "router"}}
     return {**options, "workloads": workloads, "load_balancers": balancers}

@@ -33,7 +33,7 @@ def crm(**peer: Any) -> Options:
         "subnets": {"data": {"cidr": "10.20.1.0/24"}, "admin": {"cidr": "10.20.2.0/24"}},
         "workloads": {
             "pg": {"subnet": "data", "groups": ["pg"], "names": ["www.example.com"]},
-            "backup": {"subnet": "admin"},
+            "backup": {"subnet": "admin", "groups": []},
         },
         "load_balancers": {"sql": {"port": 5432, "subnet": "data", "to": {"group": "pg"}}},
         "security_groups": {"pg": [{"direction": "ingress", "from": {"group": "store/web"}}]},

@@ -38,7 +38,7 @@ def network(rules: dict[str, list[Options]], **db: Any) -> Options:
         "uplink": {**UPLINK, "address": ROUTER},
         "subnets": {
             "main": {"cidr": "10.1.0.0/24"},
-            "data": {"cidr": "10.2.0.0/24"},
+            "data": {"cidr": "10.2.0.0/24", "groups": []},
             "wire": {"cidr": "192.0.2.0/24", "physical": "public", "addresses": "192.0.2.100-192.0.2.110"},
         },
         "workloads": {**clients, "db-1": {"subnet": "data", "forward": {"2222": 22}, **db}, "db-2": {"subnet": "data"}},

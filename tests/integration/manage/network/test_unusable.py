@@ -108,7 +108,7 @@ def test_shared_address_that_a_workload_has(site: Networks) -> None:
 
 def test_floating_ip_in_a_routed_subnet(site: Networks) -> None:
     subnets = {"main": {"cidr": "10.1.0.0/24", "outside": "routed"}}
-    found = warnings(site, subnets=subnets, workloads={"web": {"floating_ip": "auto"}})
+    found = warnings(site, subnets=subnets, workloads={"web": {"floating_ip": "auto", "groups": []}})
     assert found == [("floating_ip_hides_routed_address", "workloads.web.floating_ip")]
 
 
@@ -127,7 +127,7 @@ def test_version_that_the_uplink_lacks_opens_nothing(site: Networks) -> None:
 
 @pytest.mark.parametrize("action", ["reject", "drop"])
 def test_flooded_port_in_a_physical_subnet(site: Networks, action: str) -> None:
-    subnets = {"main": {"cidr": "10.1.0.0/24", "physical": "public", "vlan": 7}}
+    subnets = {"main": {"cidr": "10.1.0.0/24", "physical": "public", "vlan": 7, "addresses": "10.1.0.0/24"}}
     workloads = {"bridge": {"groups": ["db"], "port_security": False}}
     found = warnings(site, subnets=subnets, workloads=workloads, unmatched={"action": action})
     assert found == [("flooded_packets_rejected", "workloads.bridge.port_security")] * (action == "reject")

@@ -77,6 +77,7 @@ def random_network(chance: random.Random) -> tuple[Row, dict[str, list[str]], li
             "address": f"10.{number}.0.9",
             "port_security": False,
             "floating_ip": number == 1,
+            "groups": [],
         }
         further = chance.sample(
             [f"172.{16 + number}.0.0/16", f"100.64.{number}.128/25", f"203.0.113.{number}/32"], chance.randint(0, 2)
@@ -133,7 +134,10 @@ def test_proof_for_random_networks(site: Site, seed: int) -> None:
 @pytest.mark.slow
 def test_real_packets(site: Site) -> None:
     route = {"ip_prefix": "172.16.0.0/16", "nexthop": "10.1.0.9"}
-    workloads = {"vpn": {"address": "10.1.0.9", "port_security": False}, "www": {"floating_ip": "192.0.2.50"}}
+    workloads = {
+        "vpn": {"address": "10.1.0.9", "port_security": False},
+        "www": {"floating_ip": "192.0.2.50", "groups": []},
+    }
     create(
         site,
         team("lab", workloads=workloads, document={"logical_routers": [{"name": "lab", "static_routes": [route]}]}),

@@ -186,7 +186,7 @@ def test_outside_address_of_another_owner(bench: Bench, site: Networks) -> None:
 
 def test_physical_subnet_beside_an_uplink(site: Networks) -> None:
     def lab(**workload: Any) -> dict[str, Any]:
-        return {"name": "lab", "subnets": {"lan": LAN}, "workloads": {"lab-1": workload}}
+        return {"name": "lab", "subnets": {"lan": LAN}, "workloads": {"lab-1": {"groups": [], **workload}}}
 
     site.refused(
         lab(mac=site.nb.row("Logical_Router_Port", ["name", "==", "pay-to-uplink"])["mac"]),
@@ -199,7 +199,7 @@ def test_physical_subnet_beside_an_uplink(site: Networks) -> None:
     site.refused({**lab(port_security=False), "only_own": True}, f"{TAKEN}, which belongs to")
     site.apply(lab(port_security="192.0.2.48/30"), warns="unless they share it on purpose")
     # the port security of others refuses nothing
-    site.apply(team("crm", only_own=True, workloads={"crm-1": {"floating_ip": "192.0.2.49"}}))
+    site.apply(team("crm", only_own=True, workloads={"crm-1": {"floating_ip": "192.0.2.49", "groups": []}}))
     second = {"name": "web", "subnets": {"lan": LAN}}
     site.apply(
         second,
@@ -214,7 +214,7 @@ def test_physical_subnet_beside_an_uplink(site: Networks) -> None:
 @pytest.mark.parametrize("is_concurrent", [False, True])
 def test_undo_takes_no_outside_address(site: Networks, monkeypatch: pytest.MonkeyPatch, is_concurrent: bool) -> None:
     def take_it() -> None:
-        site.apply(team("web", workloads={"web-1": {"floating_ip": TAKEN}}))
+        site.apply(team("web", workloads={"web-1": {"floating_ip": TAKEN, "groups": []}}))
 
     def interrupted(*arguments: Any) -> None:
         monkeypatch.undo()

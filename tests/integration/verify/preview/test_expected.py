@@ -84,7 +84,7 @@ def test_forward_to_another_inside_port() -> None:
 
 
 def test_another_vlan() -> None:
-    subnet = {"cidr": "198.51.100.0/24", "physical": "public"}
+    subnet = {"cidr": "198.51.100.0/24", "physical": "public", "addresses": "198.51.100.0/24"}
     before, after = (team("shop", uplink={}, subnets={"lab": {**subnet, "vlan": vlan}}) for vlan in (20, 21))
     assert "VLAN 21 of public instead of VLAN 20" in preview(before, after, [])["msg"]
 

@@ -47,8 +47,8 @@ def copy(name: str, number: int, **changes: Any) -> Options:
         },
         "workloads": {
             "www": {"subnet": "front", "groups": ["web"]},
-            "vpn": {"subnet": "front", "routes": [f"172.16.{number}.0/24"]},
-            "target-1": {"subnet": "range", "address": "10.100.0.5", "floating_ip": name == "blue"},
+            "vpn": {"subnet": "front", "routes": [f"172.16.{number}.0/24"], "groups": []},
+            "target-1": {"subnet": "range", "address": "10.100.0.5", "floating_ip": name == "blue", "groups": []},
         },
         "security_groups": {"web": [{"direction": "egress"}, refusal]},
         "peers": {"hub": {"cidr": ["10.0.0.0/8", "fd00:9::/48"], "subnets": ["front"], "load_balancers": ["sql"]}},

@@ -206,7 +206,10 @@ def test_deny_covers_indirect_paths() -> None:
 @pytest.mark.slow
 def test_names_and_addresses_of_a_site(site: Site) -> None:
     _create(site, BLOG)
-    pinned = {**OFFICE, "workloads": {**OFFICE["workloads"], "routed": {"subnet": "both", "address": "10.2.0.77"}}}
+    pinned = {
+        **OFFICE,
+        "workloads": {**OFFICE["workloads"], "routed": {"subnet": "both", "address": "10.2.0.77", "groups": []}},
+    }
     made = _create(site, pinned)
     options = {**_on(site), "answer_by": "simulation"}
 
@@ -245,7 +248,10 @@ def test_names_and_addresses_of_a_site(site: Site) -> None:
 @pytest.mark.slow
 def test_preview_of_a_new_network(tmp_path: Path) -> None:
     (tmp_path / "blog.json").write_text(json.dumps(BLOG))
-    new = {**BLOG, "workloads": {**BLOG["workloads"], "backend": {"port": "blog-backend", "floating_ip": "auto"}}}
+    new = {
+        **BLOG,
+        "workloads": {**BLOG["workloads"], "backend": {"port": "blog-backend", "floating_ip": "auto", "groups": []}},
+    }
     changed = run_module("topology_preview", {"base": str(tmp_path / "blog.json"), "document": new})
     assert [(one["from"], one["to"]) for one in changed["opened"] if "internet" in one["from"]], changed["summary"]
     assert {name for one in changed["opened"] for name in one["to"]} == {"backend"}

@@ -97,7 +97,7 @@ def test_path_to_a_shared_address(site: Site) -> None:
 def test_routed_address_of_another_network(site: Site) -> None:
     uplink = {"network": "public", "gateway": "192.168.250.1/24", "addresses": "198.51.100.8/29", "chassis": ["gw1"]}
     left = team("left", workloads={"client": {}})
-    right = team("right", workloads={"server": {"floating_ip": "198.51.100.9"}})
+    right = team("right", workloads={"server": {"floating_ip": "198.51.100.9", "groups": []}})
     left["uplink"] = {**uplink, "address": "192.168.250.11", "dns": []}
     right["uplink"] = {**uplink, "address": "192.168.250.12", "dns": []}
     remotes = apply(site, left, right)

@@ -28,8 +28,8 @@ VALIDATOR = Draft7Validator(json.loads(SCHEMA.read_text()))
 EXAMPLES = {name: yaml.safe_load(key.example) for name, key in keys.NetworkKeys.by_name.items()}
 # The other keys that a key needs.
 CONTEXT = {
-    (keys.SubnetKeys, "physical"): {"vlan": 200},
-    (keys.SubnetKeys, "vlan"): {"physical": "storage"},
+    (keys.SubnetKeys, "physical"): {"addresses": "10.1.0.0/24"},
+    (keys.SubnetKeys, "vlan"): {"physical": "storage", "addresses": "10.1.0.0/24"},
     (keys.RuleKeys, "ports"): {"protocol": "tcp"},
     (keys.RuleKeys, "type"): {"protocol": "icmp"},
     (keys.RuleKeys, "code"): {"protocol": "icmp"},
@@ -62,7 +62,7 @@ CHECKED_WITH_THE_ROWS = ((keys.RuleKeys, "log"), (keys.RuleKeys, "severity"))
 def definition_with(section: type, name: str, value: Any) -> dict[str, Any]:
     definition = copy.deepcopy({**EXAMPLES, "security_groups": {"web": {"direction": "egress"}}})
     if section is keys.SubnetKeys:
-        del definition["peers"]
+        del definition["peers"], definition["load_balancers"]
     if (section, name) == (keys.DhcpKeys, "server"):
         definition = {"name": "shop", "subnets": {"web": {"cidr": "192.0.2.0/24", "physical": "lan"}}}
     entry = definition

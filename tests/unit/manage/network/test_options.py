@@ -33,7 +33,7 @@ def with_rule(*more_rules: dict[str, Any], **keys: Any) -> dict[str, Any]:
 
 
 def with_workload(name: str = "x", **keys: Any) -> dict[str, Any]:
-    return shop(workloads={name: {"subnet": "web", **keys}}, peers=CRM)
+    return shop(workloads={name: {"subnet": "web", "groups": [], **keys}}, peers=CRM)
 
 
 def with_subnet(**keys: Any) -> dict[str, Any]:
@@ -169,7 +169,7 @@ def test_internet_is_what_is_public_and_not_behind_the_router() -> None:
 )
 def test_addresses_of_a_workload(keys: dict[str, Any], named: set[str]) -> None:
     """It has an own, a shared, a routed and a floating address. Its neighbor db-1 appears with that of the router."""
-    workload = {"subnet": "db", "address": "10.2.0.9", "floating_ip": "192.0.2.20"}
+    workload = {"subnet": "db", "address": "10.2.0.9", "floating_ip": "192.0.2.20", "groups": []}
     workload.update(port_security="10.2.0.99", routes="172.16.0.0/16")
     options = shop(
         uplink={"address": "192.0.2.10"}, workloads={"x": workload}, security_groups={"web": [{**EGRESS, **keys}]}

@@ -135,6 +135,8 @@ class AddressPool:
                 return False
             problem = f"its address {text_of(address)} would change, since {need.link.key} no longer has it"
             remedy = f"restore its addresses, or set {need.pin}"
+            if _is_usable(need, address):
+                remedy = f"add the address to {need.link.key}.addresses, or set {need.pin}"
             if not isinstance(need.link, Uplink):
                 remedy += "; to renumber a subnet, rename it"
             raise InvalidValue(problem, option=need.key, remedy=remedy)

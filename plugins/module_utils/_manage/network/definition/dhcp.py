@@ -39,7 +39,7 @@ def read_dhcp(
     for key in _ONLY_IPV4:
         if entry.has(key.name) and versions and 4 not in versions:
             mistakes.add(entry.place_of(key.name), "applies only to IPv4, which the subnet does not have", "remove it")
-    if "server" in given:
+    if entry.has("server"):
         return _external(entry)
     has_default_route = entry.read(DhcpKeys.router, _has_default_route)
     lease_time = entry.value(DhcpKeys.lease_time)

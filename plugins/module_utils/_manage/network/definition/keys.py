@@ -126,7 +126,7 @@ class SubnetKeys(Section):
     )
     addresses = Key(
         RANGES,
-        "The address pool for workloads. Required in a physical subnet, unless you set `vlan` or `dhcp.server`.",
+        "The address pool for workloads. Required in a physical subnet, unless you set each workload's `address`.",
         "10.1.0.10-10.1.0.99",
         otherwise="the whole subnet, or its first 65,535 addresses for IPv6",
     )
@@ -160,7 +160,12 @@ class SubnetKeys(Section):
         "eui64",
         otherwise="`any`, or `eui64` in a physical subnet",
     )
-    groups = Key(NAMES, "Security groups for every workload in the subnet.", "[web]")
+    groups = Key(
+        NAMES,
+        "Security groups for every workload in the subnet. Write `[]` to leave workloads without their own groups "
+        "open on purpose.",
+        "[web]",
+    )
     dhcp = Key(
         in_context("Boolean or a dictionary", BOOLEAN.schema, DhcpKeys.reference()),
         "Whether OVN provides DHCP, DHCPv6 and router advertisements. Use a dictionary to change their settings.",
@@ -175,14 +180,20 @@ class WorkloadKeys(Section):
     subnet = Key(
         NAME, "The workload's subnet. Required if the network has several subnets.", "web", otherwise="the only subnet"
     )
-    groups = Key(NAMES, "The workload's security groups. A workload without a group is not filtered.", "[web]")
+    groups = Key(
+        NAMES,
+        "The workload's security groups, in addition to its subnet's. Required here or on the subnet if the workload "
+        "has a floating IP, or if its subnet is routed, physical or shared with a peer. Write `[]` for none, which "
+        "leaves all ports open unless the subnet has groups.",
+        "[web]",
+    )
     floating_ip = Key(
         in_context("`auto` or addresses", {"enum": ["auto"]}, in_any_case(["auto"]), BOOLEAN.schema, ADDRESSES.schema),
         "The workload's public addresses on the uplink. `auto` assigns them from the uplink's pool.",
         "auto",
     )
     forward = Key(
-        by_name(either(PORTS.schema, NULL)),
+        by_name(PORTS.schema),
         "Forwards ports on the router's public address to ports on the workload.",
         "{2222: 22, 10000-10010/udp: 10000-10010}",
     )
@@ -404,7 +415,7 @@ class PeerKeys(Section):
     )
 
 
-_SAVED = by_name(either(NAMES.schema, NULL))
+_SAVED = by_name(NAMES.schema)
 
 
 class SavedKeys(Section):
@@ -439,7 +450,7 @@ class NetworkKeys(Section):
         "red-",
     )
     uplink = Key(
-        in_context("dictionary", UplinkKeys.reference(), {"enum": [{}, [], "", False, 0]}),
+        in_context("dictionary", UplinkKeys.reference(), {"enum": [{}, [], False, 0]}),
         "The router's connection to a physical (provider) network. Without an uplink, the router provides no external "
         "access.",
         "{network: public, gateway: 192.0.2.254/24, addresses: 192.0.2.10-192.0.2.99}",
@@ -454,13 +465,13 @@ class NetworkKeys(Section):
         by_name(either(WorkloadKeys.reference(), NULL)),
         "The virtual machine and container interfaces by name. A name with a range, such as `web-[1:3]`, expands to "
         "several workloads.",
-        "{web-1: {subnet: web}}",
+        "{web-1: {subnet: web, groups: [web]}}",
     )
     load_balancers = Key(
         by_name(BalancerKeys.reference()), "The load balancers by name.", "{website: {port: 80, to: {group: web}}}"
     )
     security_groups = Key(
-        by_name(either(one_or_many(RuleKeys.reference()), NULL)),
+        by_name(one_or_many(RuleKeys.reference())),
         "The list of rules for each group. Traffic that no rule allows is dropped.",
         "{web: [{direction: egress}]}",
     )

@@ -105,6 +105,7 @@ class Subnet(Link):
     :param any_link_local: port security permits all link-local IPv6 addresses, not only the one that follows from the
         MAC address.
     :param groups: the security groups of all its workloads.
+    :param has_groups_key: the definition states them, even if as an empty list.
     :param dhcp: `None` if OVN configures no guest.
     :param dhcp_servers: those of the physical network, if they configure the guests.
     :param kept_gateways: the gateways that are neither named nor the default, but remain from an earlier `cidr`.
@@ -118,6 +119,7 @@ class Subnet(Link):
     mtu: Optional[int]
     any_link_local: bool
     groups: list[str]
+    has_groups_key: bool
     dhcp: Optional[Dhcp]
     dhcp_servers: list[str]
     kept_gateways: list[int]
@@ -133,6 +135,7 @@ class Workload(NamedTuple):
 
     :param key: its place in the options, which it shares with the others of a range.
     :param groups: with those of its subnet.
+    :param has_groups_key: its own entry states groups, even if as an empty list.
     :param floating: the IP versions of its floating IPs.
     :param permitted: further sender addresses; `None` without port security.
     :param routes: the subnets that lie behind it.
@@ -144,6 +147,7 @@ class Workload(NamedTuple):
     subnet: Subnet
     port: str
     groups: list[str]
+    has_groups_key: bool
     mac: Optional[str]
     pinned: list[int]
     floating: list[int]

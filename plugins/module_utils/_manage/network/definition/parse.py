@@ -22,12 +22,14 @@ from ...._ovn.name_ranges import has_range
 from ...._ovn.network.records import UnmatchedRecord
 from ...._ovn.values import InvalidPolicy, listed, mapping, text
 from . import values
+from .exposure import check_exposure
 from .keys import NetworkKeys, SavedKeys
 from .model import Balancer, DesiredNetwork, Link, Subnet, Uplink, Workload
 from .peers import check_destinations, read_peer
-from .reader import NamedEntry, OptionMistakes, OptionReader, named_entries, readable
+from .raw_rows import raw_keys_without_value
+from .reader import NamedEntry, OptionMistakes, OptionReader, is_blank, named_entries
 from .rules import RuleNames, read_rules, read_unmatched
-from .subnets import check_overlaps, read_subnet, read_uplink
+from .subnets import check_overlaps, check_physical_ranges, read_subnet, read_uplink
 from .workloads import ParseContext, one_of_range, read_balancer, read_workload
 
 _SECTIONS = ("subnets", "security_groups", "workloads", "load_balancers", "peers")  # the keys with entries by name
@@ -53,11 +55,13 @@ def read_network(given: Mapping[str, Any], gateways: Optional[Mapping[str, list[
 
 def _network(given: Mapping[str, Any], gateways: Mapping[str, list[int]]) -> DesiredNetwork:
     mistakes = OptionMistakes()
-    top = OptionReader(given, NetworkKeys, "", mistakes)
-    sections = _sections(given, top)
+    top = OptionReader(_without_harmless_blanks(given), NetworkKeys, "", mistakes)
+    sections = _sections(top)
     name = top.get(NetworkKeys.name) or "unnamed"
-    groups = {group: entry.options for group, entry in sections["security_groups"].items()}
+    groups = _groups(sections["security_groups"], mistakes)
     document = top.get(NetworkKeys.document) or {}
+    for place in raw_keys_without_value(document, "document"):
+        mistakes.add(place, "has no value", "set one, or remove the key")
 
     has_uplink = bool(top.raw("uplink"))
     uplink = mistakes.attempt(read_uplink, given["uplink"], mistakes) if has_uplink else None
@@ -82,6 +86,7 @@ def _network(given: Mapping[str, Any], gateways: Mapping[str, list[int]]) -> Des
             balancers.append(balancer)
     valid_workloads = [workload for workload in workloads.values() if workload]
     _check_dns_names(valid_workloads, balancers, mistakes)
+    check_physical_ranges(valid_workloads, mistakes)
 
     peers = {}
     for key, entry in sections["peers"].items():
@@ -90,12 +95,11 @@ def _network(given: Mapping[str, Any], gateways: Mapping[str, list[int]]) -> Des
     mistakes.attempt(check_destinations, links, valid_workloads, peers.values())
 
     saved = top.read(NetworkKeys.addresses, lambda addresses, _place: _saved(addresses, mistakes))
-    mistakes.raise_if_any()
-    return DesiredNetwork(
+    network = DesiredNetwork(
         name=name,
         uplink=uplink,
         subnets=valid_subnets,
-        workloads={key: readable(workload) for key, workload in workloads.items()},
+        workloads={workload.name: workload for workload in valid_workloads},
         balancers=balancers,
         rules=rules,
         unmatched=unmatched or UnmatchedRecord(),
@@ -105,21 +109,37 @@ def _network(given: Mapping[str, Any], gateways: Mapping[str, list[int]]) -> Des
         options=given,
         warnings=list(dict.fromkeys(mistakes.warnings)),
     )
+    mistakes.attempt(check_exposure, network)
+    mistakes.raise_if_any()
+    return network
 
 
-def _sections(given: Mapping[str, Any], top: OptionReader) -> dict[str, dict[str, NamedEntry]]:
+def _without_harmless_blanks(given: Mapping[str, Any]) -> dict[str, Any]:
+    """Omit an empty prefix, and the saved addresses that do not exist before the first run."""
+    harmless = (("port_prefix", ""), ("addresses", None))
+    return {key: value for key, value in given.items() if (key, value) not in harmless}
+
+
+def _groups(entries: Mapping[str, NamedEntry], mistakes: OptionMistakes) -> dict[str, Any]:
+    """Return the rules of each security group, as they are written."""
+    groups = {}
+    for group, entry in entries.items():
+        groups[group] = entry.options
+        if is_blank(entry.options):
+            groups[group] = []
+            mistakes.add(f"security_groups.{group}", "has no value", "list its rules, or write [] for none")
+    return groups
+
+
+def _sections(top: OptionReader) -> dict[str, dict[str, NamedEntry]]:
     """Return the entries of each key in `_SECTIONS` by name.
 
     Stop if one cannot be read, since each reference to it would be another mistake.
     """
     mistakes = top.mistakes
-    for key in KEYS:
-        if top.lacks_value(key) and key != "addresses":
-            nothing = '""' if key == "port_prefix" else "{}"
-            remedy = f"restore the rest, or write {nothing} for none"
-            mistakes.add(key, "has no value, as in a file that was cut off", remedy)
     sections = {key: top.read(NetworkKeys.by_name[key], partial(named_entries, mistakes=mistakes)) for key in _SECTIONS}
-    if any(key in given and sections[key] is None for key in _SECTIONS):
+    has_unreadable_section = any(top.has(key) and sections[key] is None for key in _SECTIONS)
+    if has_unreadable_section or top.blank_keys.intersection(("uplink", *_SECTIONS)):
         mistakes.raise_if_any()
     return {key: entries or {} for key, entries in sections.items()}
 
@@ -179,6 +199,9 @@ def _saved(given: Any, mistakes: OptionMistakes) -> dict[tuple[str, str], list[s
             by_name = mapping(entry.raw(kind), entry.place_of(kind))
         for name, addresses in by_name.items():
             place = f"addresses.{kind}.{name}".rstrip(".")
+            if is_blank(addresses):
+                mistakes.add(place, "has no value", "list the addresses, or remove the entry")
+                continue
             saved[kind, str(name)] = mistakes.attempt(_saved_addresses, listed(addresses), kind, place) or []
     return saved
 

@@ -29,8 +29,6 @@ def read_peer(
     expect(name != network, place, "is the name of this network", "name the other one")
     entry = OptionReader({} if options is None else options, PeerKeys, place, mistakes)
     cidrs = entry.read(PeerKeys.cidr, _cidrs)
-    if entry.lacks_value("subnets"):
-        mistakes.add(entry.place_of("subnets"), "has no value", "list the own subnets, or omit the key for all")
     own = entry.read(PeerKeys.subnets, partial(_carried_subnets, subnets))
     balancers = entry.get(PeerKeys.load_balancers)
     if entry.has_mistakes or cidrs is None:

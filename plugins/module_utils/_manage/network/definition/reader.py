@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any, NamedTuple, Optional, TypeVar
 
 from ...._base.diagnostic import Diagnostic
@@ -26,19 +25,44 @@ class OptionMistakes(Mistakes):
         self.warnings: list[Diagnostic] = []
 
 
+def is_blank(value: Any) -> bool:
+    """Whether a value is what an empty variable or a truncated file leaves."""
+    return value is None or (isinstance(value, str) and not value.strip())
+
+
 class OptionReader:
-    """One dictionary, such as the uplink or a workload. A key without a value counts as omitted."""
+    """One dictionary, such as the uplink or a workload. A key or a list entry without a value is a mistake."""
 
     def __init__(self, given: Any, section: type[Section], place: str, mistakes: OptionMistakes) -> None:
         self.place = place
         self.mistakes = mistakes
-        self._given: Mapping[str, Any] = mapping(given, place)
+        self.blank_keys: set[str] = set()  # they are reported once, and then read as if they were omitted
+        self._given: dict[str, Any] = {}
         self._earlier_mistakes = len(mistakes.errors)
         self._has_unknown_key = False
-        for key in self._given:
-            if key not in section.by_name:
+        for name, value in mapping(given, place).items():
+            if name in section.by_name:
+                self._accept(section.by_name[name], value)
+            else:
                 self._has_unknown_key = True
-                mistakes.add(self.place_of(key), "unknown key", values.unknown(key, section.by_name))
+                mistakes.add(self.place_of(name), "unknown key", values.unknown(name, section.by_name))
+
+    def _accept(self, key: Key[Any], value: Any) -> None:
+        if is_blank(value):
+            self.blank_keys.add(key.name)
+            self._report_blank(key)
+        elif isinstance(value, list) and any(map(is_blank, value)):
+            self.blank_keys.add(key.name)
+            self.mistakes.add(self.place_of(key.name), "has an entry without a value", "set the entry, or remove it")
+        else:
+            self._given[key.name] = value
+
+    def _report_blank(self, key: Key[Any]) -> None:
+        place = self.place_of(key.name)
+        if key.required:
+            self.mistakes.add(place, f"is required, such as {key.example}")
+        else:
+            self.mistakes.add(place, "has no value", f"set one, such as {key.example}, or remove the key")
 
     def place_of(self, key: str) -> str:
         """Return the place of a key in the options."""
@@ -46,15 +70,11 @@ class OptionReader:
 
     def has(self, key: str) -> bool:
         """Whether a key has a value."""
-        return self._given.get(key) is not None
-
-    def lacks_value(self, key: str) -> bool:
-        """Whether a key is written without a value, as after an empty variable."""
-        return key in self._given and self._given[key] is None
+        return key in self._given
 
     def raw(self, key: str, default: Any = None) -> Any:
         """Return a value as it was written."""
-        return self._given[key] if self.has(key) else default
+        return self._given.get(key, default)
 
     def get(self, key: Key[T]) -> Optional[T]:
         """Read a key with the reader of its type."""
@@ -70,7 +90,7 @@ class OptionReader:
     def read(self, key: Key[Any], reader: Reader[T]) -> Optional[T]:
         """Read a key's value or its default; return `None` without either, and after a mistake."""
         value = self._given.get(key.name)
-        if key.required and value in (None, [], ""):
+        if key.required and value in (None, []):
             self.report_missing(key)
             return None
         if value is None:
@@ -81,15 +101,10 @@ class OptionReader:
 
     def report_missing(self, key: Key[Any]) -> None:
         """Record that a key is required, unless an unknown key is probably its misspelling."""
+        if key.name in self.blank_keys:
+            return
         if key.name in self._given or not self._has_unknown_key:
             self.mistakes.add(self.place_of(key.name), f"is required, such as {key.example}")
-
-    def warn_without_value(self, key: str, effect: str, remedy: str) -> None:
-        """Warn if a key that protects something has no value, as after an empty variable."""
-        if self.lacks_value(key):
-            self.mistakes.warnings.append(
-                Diagnostic("key_without_value", self.place_of(key), f"has no value, so {effect}", remedy)
-            )
 
     @property
     def has_mistakes(self) -> bool:

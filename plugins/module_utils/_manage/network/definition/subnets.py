@@ -17,7 +17,7 @@ from . import values
 from .dhcp import read_dhcp
 from .key_types import MTU
 from .keys import OutsideKeys, SubnetKeys, UplinkKeys
-from .model import IPV6_MTU, Dhcp, ExternalDhcp, Link, Segment, Subnet, Uplink
+from .model import IPV6_MTU, Dhcp, ExternalDhcp, Link, Segment, Subnet, Uplink, Workload
 from .reader import OptionMistakes, OptionReader, readable
 
 _SHORT = 0xFFFF  # the last IPv6 address that is chosen by default, so that addresses stay short
@@ -28,7 +28,6 @@ def read_uplink(options: Any, mistakes: OptionMistakes) -> Uplink:
     entry = OptionReader(options, UplinkKeys, "uplink", mistakes)
     physical = entry.get(UplinkKeys.network)
     vlan = entry.get(UplinkKeys.vlan)
-    entry.warn_without_value("vlan", "the uplink is in the untagged network", "set the VLAN, or omit the key")
     ranges = entry.get(UplinkKeys.addresses)
     routers = entry.read(UplinkKeys.gateway, lambda given, _place: _uplink_gateways(listed(given), ranges))
     servers = entry.get(UplinkKeys.dns)
@@ -115,7 +114,6 @@ def read_subnet(
         SubnetKeys.groups, lambda given, key: values.references(given, known_groups, key, "security_groups")
     )
     dhcp = entry.read(SubnetKeys.dhcp, partial(read_dhcp, cidrs, mistakes))
-    _warn_of_missing_values(entry)
     if entry.has_mistakes:
         raise AlreadyReported
 
@@ -123,8 +121,8 @@ def read_subnet(
     dhcp_servers = dhcp.servers if isinstance(dhcp, ExternalDhcp) else []
     if dhcp_servers:
         expect(segment is not None, f"{place}.dhcp.server", "needs physical, the name of the server's network")
-    else:
-        ranges = _with_default_ranges(ranges, cidrs, segment, place)
+    if segment is None:
+        ranges = _with_default_ranges(ranges, cidrs)
     outside = _outside(entry, cidrs, modes, is_behind_router=not segment and not isolated)
     defaults = {**{version_of(address): address for address in earlier_gateways}, **_physical_routers(uplink, segment)}
     gateways = _router_addresses(cidrs, named_gateways, isolated, defaults)
@@ -151,6 +149,7 @@ def read_subnet(
         mtu=mtu,
         any_link_local=6 in cidrs and _permits_any_link_local(link_local, segment),
         groups=groups or [],
+        has_groups_key=entry.has("groups"),
         dhcp=dhcp if isinstance(dhcp, Dhcp) else None,
         dhcp_servers=dhcp_servers,
         kept_gateways=sorted(kept_gateways),
@@ -197,17 +196,6 @@ def _outside(
         "remove it",
     )
     return dict.fromkeys(versions, "none")
-
-
-def _warn_of_missing_values(entry: OptionReader) -> None:
-    entry.warn_without_value("isolated", "the subnet is not isolated", "write true or false")
-    entry.warn_without_value("groups", "only workloads with groups of their own are filtered", "name them, or write []")
-    entry.warn_without_value("dhcp", "OVN answers DHCP requests", "write true or false")
-    if entry.has("physical"):
-        entry.warn_without_value("vlan", "the subnet is in the untagged network", "set the VLAN, or omit the key")
-    else:
-        entry.warn_without_value("outside", "the subnet reaches the outside", "write nat, routed or none")
-        entry.warn_without_value("link_local", "port security permits all link-local addresses", "write any or eui64")
 
 
 def _cidrs(given: Any, place: str) -> dict[int, SubnetRange]:
@@ -322,32 +310,38 @@ def _ranges(cidrs: Mapping[int, SubnetRange], given: Any, place: str) -> list[Su
     return ranges
 
 
-def _with_default_ranges(
-    ranges: list[SubnetRange], cidrs: Mapping[int, SubnetRange], segment: Optional[Segment], place: str
-) -> list[SubnetRange]:
+def _with_default_ranges(ranges: list[SubnetRange], cidrs: Mapping[int, SubnetRange]) -> list[SubnetRange]:
     """Return where addresses are chosen: by default in the whole subnet."""
     covered = {version_of(part.first) for part in ranges}
     defaults = []
     for version, cidr in cidrs.items():
         if version in covered:
             continue
-        if segment and segment.vlan is None:
-            raise InvalidPolicy(
-                f"needs the free range of {cidr.text}, since OVN does not know the hosts of a physical network",
-                option=f"{place}.addresses",
-                remedy="list it, or set dhcp.server if the network has its own DHCP server",
-            )
         defaults.append(cidr._replace(last=min(cidr.last, cidr.first + _SHORT)) if version == 6 else cidr)
     return sorted([*ranges, *defaults])
+
+
+def check_physical_ranges(workloads: Iterable[Workload], mistakes: OptionMistakes) -> None:
+    """Refuse to choose an address in a physical subnet without a range, because a physical host may have it."""
+    for workload in workloads:
+        subnet = workload.subnet
+        if not subnet.segment:
+            continue
+        covered = {version_of(part.first) for part in subnet.ranges}
+        covered.update(map(version_of, workload.pinned))
+        for version in sorted(subnet.cidrs.keys() - covered):
+            cidr = subnet.cidrs[version].text
+            mistakes.add(
+                f"{subnet.key}.addresses",
+                f"needs the free range of {cidr}, since OVN does not know the hosts of a physical network",
+                f"list the range, write {cidr} if no other host is there, or set each workload's address",
+            )
 
 
 def _outside_modes(mistakes: OptionMistakes, given: Any, place: str) -> dict[int, str]:
     """Return how a subnet reaches the uplink, by IP version."""
     if not isinstance(given, Mapping):
         return dict.fromkeys((4, 6), OutsideKeys.ipv4.type.read(given, place))
+    expect(bool(given), place, "must not be empty", "write nat, routed or none")
     entry = OptionReader(given, OutsideKeys, place, mistakes)
-    modes = {}
-    for version, key in ((4, OutsideKeys.ipv4), (6, OutsideKeys.ipv6)):
-        entry.warn_without_value(key.name, "the subnet reaches the outside", "write nat, routed or none")
-        modes[version] = entry.value(key)
-    return modes
+    return {4: entry.value(OutsideKeys.ipv4), 6: entry.value(OutsideKeys.ipv6)}

@@ -191,7 +191,7 @@ def hosts(cidr: SubnetRange) -> SubnetRange:
 
 def ranges(given: Any, place: str) -> list[SubnetRange]:
     """Return the ranges of addresses, sorted. Each is written as FIRST-LAST, as one address or as a subnet."""
-    return sorted(_range(value, place) for value in listed(given))
+    return sorted({_range(value, place) for value in listed(given)})
 
 
 def _range(value: Any, place: str) -> SubnetRange:

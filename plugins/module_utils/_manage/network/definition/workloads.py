@@ -17,7 +17,7 @@ from ...._ovn.values import InvalidPolicy, excerpt, expect, flag, listed
 from . import values
 from .keys import BackendKeys, BalancerKeys, WorkloadKeys
 from .model import Balancer, Link, Subnet, Uplink, Workload
-from .reader import OptionMistakes, OptionReader, readable
+from .reader import OptionMistakes, OptionReader, is_blank, readable
 
 _OF_ONE_WORKLOAD = ("address", "mac", "port", "forward", "was", "routes")  # the keys that a range cannot have
 
@@ -70,16 +70,12 @@ def read_workload(name: str, options: Any, surroundings: ParseContext) -> tuple[
     entry = OptionReader({} if options is None else options, WorkloadKeys, f"workloads.{name}", surroundings.mistakes)
     if len(surroundings.subnets) == 1 and not entry.has("subnet"):
         (subnet,) = surroundings.subnets.values()
-    elif entry.raw("subnet") in (None, [], ""):
+    elif entry.raw("subnet") in (None, []):
         subnet = None
         entry.report_missing(WorkloadKeys.subnet)
     else:
         subnet = entry.read(WorkloadKeys.subnet, partial(_single_subnet, surroundings))
     groups = entry.read(WorkloadKeys.groups, surroundings.named_groups)
-    if subnet and subnet.groups:
-        entry.warn_without_value("groups", "the workload has only those of its subnet", "name its own, or write []")
-    else:
-        entry.warn_without_value("groups", "the workload is not filtered", "name its security groups, or write []")
     floating = entry.read(WorkloadKeys.floating_ip, partial(_floating, subnet, surroundings)) or _Floating([], [])
     forwarded = entry.read(WorkloadKeys.forward, _forwarded_ports)
     pinned = entry.read(WorkloadKeys.address, partial(_pinned_in_subnet, subnet))
@@ -103,6 +99,7 @@ def read_workload(name: str, options: Any, surroundings: ParseContext) -> tuple[
         subnet=subnet,
         port=port or f"{surroundings.port_prefix}{name}",
         groups=sorted({*(groups or ()), *subnet.groups}),
+        has_groups_key=entry.has("groups"),
         mac=mac,
         pinned=pinned or [],
         floating=floating.versions,
@@ -215,10 +212,10 @@ def _floating(own_subnet: Optional[Subnet], surroundings: ParseContext, given: A
 
 
 def _permitted(given: Any, place: str) -> Optional[list[str]]:
-    """Return the further addresses of a workload; `None` if it may use any."""
+    """Return the further addresses of a workload, sorted; `None` if it may use any."""
     if str(given).lower() in BOOLEANS:
         return [] if flag(given, place) else None
-    permitted = []
+    permitted: set[SubnetRange] = set()
     for value in listed(given):
         cidr = subnet_of(value) if isinstance(value, str) else None
         if cidr is None:
@@ -226,9 +223,11 @@ def _permitted(given: Any, place: str) -> Optional[list[str]]:
                 f"{excerpt(value)} must be false, or further IP addresses or subnets of the workload", option=place
             )
         address = values.address(value, place)
-        is_subnet = "/" in value and address == cidr.first  # as in OVN, 10.1.0.100/24 is one address
-        permitted.append(cidr.text if is_subnet else text_of(address))
-    return permitted
+        if address == cidr.first < cidr.last:
+            permitted.add(cidr)
+        else:  # as in OVN, 10.1.0.100/24 is one address
+            permitted.add(SubnetRange(address, address, text_of(address)))
+    return [part.text for part in sorted(permitted)]
 
 
 def _forwarded_ports(given: Any, place: str) -> dict[str, dict[int, int]]:
@@ -242,6 +241,7 @@ def _forwarded_ports(given: Any, place: str) -> dict[str, dict[int, int]]:
     for outer, inner in given.items():
         number, _slash, protocol = str(outer).partition("/")
         inner_place = f"{place}.{outer}"
+        expect(not is_blank(inner) and inner != [], inner_place, "has no value", "set the workload's port")
         forwarded = values.port_pairs(values.ports(number, place), values.ports(inner, inner_place), inner_place)
         pairs.setdefault(values.protocol(protocol or "tcp", place), []).extend(forwarded)
     return {protocol: values.port_map(pairs[protocol], place) for protocol in sorted(pairs)}
@@ -328,6 +328,7 @@ def _backends(
     ports = entry.get(BackendKeys.port)
     if entry.has_mistakes:
         raise AlreadyReported
+    expect(ports != [], entry.place_of("port"), "must not be empty", "set the backends' port, or remove the key")
     expect(entry.has("group") or entry.has("workloads"), place, "needs group or workloads")
     if groups:
         for name, workload in workloads.items():
