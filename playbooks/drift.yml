@@ -14,19 +14,15 @@
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]
   vars:
-    __ovn_timeout: "{{ __ovn_northbound.timeout | default(120) }}"
+    __ovn_timeout: "{{ __ovn_northbound.timeout | default(__ovn_repository.content.timeout) }}"
   tasks:
     - name: Detect drift
       block:
         - name: Compare the documents with the Northbound
           northbound.ovn.internal_repository:
-            step: drift
+            playbook: drift
             content: "{{ __ovn_repository.content }}"
-            given:
-              repository: "{{ ovn_documents_repository | default('', true) }}"
-              trusted: "{{ ovn_drift_trusted | default([], true) }}"
-            defaults:
-              topology: "{{ __ovn_topology | combine({'timeout': __ovn_timeout}) }}"
+            connection: "{{ __ovn_both }}"
           register: __ovn_outcome
           check_mode: true
           diff: true

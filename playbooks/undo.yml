@@ -17,27 +17,13 @@
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
-  vars_files: [vars/documents.yml]
-  vars: &settings
-    __ovn_wait: "{{ ovn_undo_wait | default('hv', true) }}"
-    __ovn_timeout: "{{ ovn_undo_timeout | default(120) }}"
   tasks:
     - name: Prepare the run
       block:
         - name: Check the variables
           northbound.ovn.internal_repository:
+            playbook: undo
             step: read
-            given:
-              playbook: undo
-              selected: "{{ ovn_owner | default([], true) }}"
-              user: "{{ __ovn_user }}"
-              settings: "{{ __ovn_shared_settings | combine(__ovn_settings) }}"
-          vars:
-            __ovn_settings:
-              ovn_protect_running: "{{ ovn_protect_running | default(false) }}"
-              ovn_undo_wait: "{{ __ovn_wait }}"
-              ovn_undo_timeout: "{{ __ovn_timeout }}"
-              ovn_undo_digest: "{{ ovn_undo_digest | default(false, awx_job_id is defined) }}" # a survey passes no answer as an empty variable
           register: __ovn_repository
           run_once: true
 
@@ -53,17 +39,15 @@
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]
-  vars: *settings
-  module_defaults:
-    northbound.ovn.internal_repository_step: "{{ __ovn_topology }}"
   tasks:
     - name: Find the change and its backups
       block:
         - name: Search for the backups of the change
-          northbound.ovn.internal_repository_step:
+          northbound.ovn.internal_repository:
+            playbook: undo
             step: find_backups
-            owners: "{{ __ovn_repository.content.run.owners }}"
-            timeout: "{{ __ovn_timeout }}"
+            content: "{{ __ovn_repository.content }}"
+            connection: "{{ __ovn_both }}"
           register: __ovn_search
           failed_when: false # the next task reports it
 
@@ -83,25 +67,15 @@
   become: true
   gather_facts: false
   vars_files: [vars/central_host.yml, vars/databases.yml, vars/documents.yml]
-  vars: *settings
   tasks:
     - name: Restore the backups
       block:
         - name: Roll back the change
           northbound.ovn.internal_repository:
-            step: undo
+            playbook: undo
             content: "{{ __ovn_repository.content }}"
-            given:
-              diff: "{{ ansible_diff_mode }}"
-              digest: "{{ ovn_undo_digest | default('', true) }}"
-              wait: "{{ __ovn_wait }}"
-              comment: "{{ ovn_undo_comment | default('', true) }}"
-              only_own: "{{ ovn_apply_only_own | default(__ovn_production) }}"
-              protect_running: "{{ ovn_protect_running | default(__ovn_production) }}"
-              allow_interruptions: "{{ ovn_allow_interruptions | default([], true) }}"
-              changes: "{{ __ovn_undo.changes }}"
-            defaults:
-              topology: "{{ __ovn_topology | combine({'timeout': __ovn_timeout}) }}"
+            connection: "{{ __ovn_both }}"
+            search: "{{ __ovn_undo.search }}"
           register: __ovn_outcome
       rescue:
         - name: End with the reason

@@ -1,7 +1,7 @@
 ---
 # Reads the documents of the playbooks apply and drift, and chooses a central host.
 #
-#   __ovn_settings    further variables to check, by name
+#   __ovn_playbook    apply or drift
 - name: Check the inventory
   ansible.builtin.import_playbook: inventory.yml
   vars:
@@ -19,26 +19,13 @@
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
-  vars_files: [../vars/documents.yml]
   tasks:
     - name: Prepare the run
       block:
         - name: Check the variables, and read the document of each owner
           northbound.ovn.internal_repository:
+            playbook: "{{ __ovn_playbook }}"
             step: read
-            given:
-              playbook: "{{ __ovn_playbook }}"
-              directory: "{{ ovn_documents | default('documents', true) }}"
-              order: "{{ ovn_owners | default([], true) }}"
-              selected: "{{ ovn_owner | default([], true) }}"
-              user: "{{ __ovn_user }}"
-              revision: "{{ awx_project_revision | default('', true) }}"
-              settings: "{{ __ovn_shared_settings | combine(__ovn_selection, __ovn_settings | default({})) }}"
-          vars:
-            __ovn_selection: # in a survey of AWX, an empty answer selects all owners
-              ovn_owner: "{{ ovn_owner | default(false, awx_job_id is defined) }}"
-              ovn_owners: "{{ ovn_owners | default(false, awx_job_id is defined) }}"
-              ovn_documents_refuse_templates: "{{ ovn_documents_refuse_templates | default(__ovn_production) }}"
           register: __ovn_repository
           run_once: true
 

@@ -11,15 +11,14 @@
   loop_control:
     label: "{{ item.host }}"
   register: __ovn_probes
-  timeout: "{{ __ovn_timeout.timeout }}"
+  timeout: "{{ __ovn_repository.content.timeout }}"
   ignore_errors: true # the answer names a next hop that could not be tested
   ignore_unreachable: true
 
 - name: Apply the documents unless an uplink would go dead
   northbound.ovn.internal_repository:
-    step: apply
     probed:
-      planned: "{{ __ovn_outcome.pending }}"
+      reviewed: "{{ __ovn_outcome.pending }}"
       lines: "{{ __ovn_outcome.lines }}"
       results: "{{ __ovn_probes.results | default([]) | selectattr('observed', 'defined') | list }}"
   register: __ovn_outcome

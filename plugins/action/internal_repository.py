@@ -7,48 +7,63 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
-from typing import Any
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import lookup_loader
 from ansible_collections.northbound.ovn.plugins.module_utils._base.acceptance import Acceptance
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.plain_data import from_data, to_data
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import BackupSearch, Diff
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import (
     extra_variables,
     warn_at_once,
 )
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import TaskSettings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.playbook_warnings import (
     ShownWarnings,
     read_acceptance,
 )
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun, ApplySettings
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun, ReviewedChange
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import find_drift
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.hop_probes import probes
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.settings import (
-    document_networks,
+    RunSettings,
     document_settings,
-    undo_settings,
+    network_refusals,
+    template_refusals,
+    user_of,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.site import (
     DocumentSite,
     HostLost,
-    Result,
+    ModuleResult,
     StepFailed,
-    succeeded,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.slips import hidden_approval, near_misses
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.undo import UndoSettings, undo
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.undo import undo
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.variables import (
+    APPLY,
+    DRIFT,
+    PLAYBOOKS,
+    UNDO,
+    Variables,
+    read_variables,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.screen import is_read_by_people
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.summary_first import show_summary
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.untrusted import make_printable
 
 SPEC = {
-    "step": {"type": "str", "required": True, "choices": ["read", "apply", "drift", "undo"]},
-    "given": {"type": "dict", "required": True},
-    "content": {"type": "dict", "default": {}},
-    "defaults": {"type": "dict", "default": {}},
+    "playbook": {"type": "str", "required": True, "choices": PLAYBOOKS},
+    "step": {"type": "str", "default": "run", "choices": ["read", "find_backups", "run"]},
+    "content": {"type": "dict"},
+    "connection": {"type": "dict", "default": {}},
+    "test_connection": {"type": "dict", "default": {}},
+    "search": {"type": "dict"},
     "probed": {"type": "dict"},
 }
 _LOST = (
@@ -57,11 +72,24 @@ _LOST = (
 )
 
 
+class Content(NamedTuple):
+    """The result of the `read` step.
+
+    :param documents: JSON texts by owner.
+    :param timeout: the seconds for each document, test and wait.
+    """
+
+    run: RunSettings
+    documents: dict[str, str]
+    warnings: list[Diagnostic]
+    timeout: int
+
+
 class ActionModule(ActionBase):
     """The `internal_repository` action plugin. It is also the `CentralHost` of a run."""
 
     _variables: dict[str, Any]
-    _diffs: list[Result]
+    _diffs: list[Diff]
     _diagnostics: list[Diagnostic]
     _repeated: list[Diagnostic]
     _warnings_of_ansible: list[Any]
@@ -77,85 +105,96 @@ class ActionModule(ActionBase):
         self._warnings_of_ansible = []
         acceptance = read_acceptance(self._variables, self._templar)
         try:
-            if options["step"] == "read":
-                return {**result, "changed": False, "content": self._read(**options["given"])}
-            return {**result, **self._use_site(options, acceptance)}
-        except StepFailed as e:
+            return {**result, **self._step(options, acceptance)}
+        except (StepFailed, InvalidValue) as e:
             return {**result, "failed": True, "msg": make_printable(f"Nothing was changed.\n{e}")}
         except HostLost as e:
             lost = _LOST.format(host=self._variables["inventory_hostname"])
             self.say(lost)  # no later task runs on an unreachable host
             return {**result, "unreachable": True, "msg": make_printable(str(e))}
 
-    def _read(self, playbook: str = "apply", **given: Any) -> Result:
-        notes = self._check_guards(playbook)
-        if playbook == "undo":
-            return {"run": succeeded(undo_settings(**given)), "documents": {}, "notes": notes}
+    def _step(self, options: Mapping[str, Any], acceptance: Acceptance) -> dict[str, Any]:
+        playbook = options["playbook"]
+        given = TaskSettings(self._variables, self._templar.template)
+        variables = read_variables(playbook, given, check=bool(self._task.check_mode))
+        if options["step"] == "read":
+            return {"changed": False, "content": to_data(self._read(playbook, variables, given))}
 
-        run = succeeded(document_settings(**given))
-        lookup = lookup_loader.get("northbound.ovn.document", loader=self._loader, templar=self._templar)
-        documents = {}
-        for owner, directory in zip(run["owners"], run["directories"]):
-            try:
-                (documents[owner],) = lookup.run([directory], self._variables)
-            except AnsibleError as e:
-                raise StepFailed([f"{owner}: {e}"]) from e
-        succeeded(document_networks(documents))
+        content = from_data(Content, options["content"])
+        connection = {**options["connection"], "accepted": acceptance.to_option()}
+        site = DocumentSite(self, variables, content.run, content.documents, connection, options["test_connection"])
+        if options["step"] == "find_backups":
+            return site.find_backups()
+        if not options["probed"]:  # otherwise, the first call has shown them
+            for warning in content.warnings:
+                self.add_warning(warning, in_answer=True)
+        return self._run_playbook(site, options, acceptance)
 
+    def _read(self, playbook: str, variables: Variables, given: Mapping[str, Any]) -> Content:
+        warnings = self._check_guards(playbook)
+        selected = list(variables.selected or ())
+        if playbook == UNDO:
+            return Content(RunSettings(selected, user_of(given)), {}, warnings, variables.timeout)
+
+        run = document_settings(variables.directory, variables.order, selected, user_of(given), given)
+        if variables.refuse_templates:
+            _refuse(template_refusals(run))
+        documents = {owner: self._document(owner, directory) for owner, directory in run.directories.items()}
+        _refuse(network_refusals(documents))
         texts = {owner: json.dumps(document) for owner, document in documents.items()}
-        return {"run": run, "documents": texts, "notes": notes}
+        return Content(run, texts, warnings, variables.timeout)
 
-    def _check_guards(self, playbook: str) -> list[dict[str, str]]:
+    def _document(self, owner: str, directory: str) -> Any:
+        lookup = lookup_loader.get("northbound.ovn.document", loader=self._loader, templar=self._templar)
+        try:
+            return lookup.run([directory], self._variables)[0]
+        except AnsibleError as e:
+            raise StepFailed([f"{owner}: {e}"]) from e
+
+    def _check_guards(self, playbook: str) -> list[Diagnostic]:
         """Fail if the command has a slip that disables a guard. Return the warnings about those in the inventory."""
         warnings = near_misses(playbook, self._variables)
         refusals = [warnings[name].text for name in extra_variables() if name in warnings]
         if not self._task.check_mode:
             refusals += hidden_approval(playbook, self._variables)
-        if refusals:
-            raise StepFailed(refusals)
-        return [warning.to_result() for warning in warnings.values()]
+        _refuse(refusals)
+        return list(warnings.values())
 
-    def _use_site(self, options: Mapping[str, Any], acceptance: Acceptance) -> Result:
-        content = options["content"]
-        given = options["given"]
-        of_all_calls = {**options["defaults"]["topology"], "accepted": acceptance.to_option()}
-        defaults = {**options["defaults"], "topology": of_all_calls}
-        site = DocumentSite(self, content["run"], content["documents"], defaults)
-        check = bool(self._task.check_mode)
+    def _run_playbook(self, site: DocumentSite, options: Mapping[str, Any], acceptance: Acceptance) -> dict[str, Any]:
         probed = options["probed"] or {}
-        if not probed:  # otherwise, the first call has shown them
-            for note in content["notes"]:
-                self.add_warning(Diagnostic(**note), in_answer=True)
-
         unmet = []
-        pending: Result = {}
-        if options["step"] == "drift":
-            answer = find_drift(site, **given)
-        elif options["step"] == "undo":
-            answer = undo(site, UndoSettings(check=check, **given))
-        else:
-            run = ApplyRun(site, ApplySettings(check=check, **given))
-            answer = run.answer_after_probes(probed["planned"], probed["results"]) if probed else run.answer()
-            unmet = [f"{failure['name']}: {failure['summary']}" for failure in run.failures]
+        pending = None
+        if options["playbook"] == APPLY:
+            run = ApplyRun(site)
+            if probed:
+                answer = run.answer_after_probes(from_data(ReviewedChange, probed["reviewed"]), probed["results"])
+            else:
+                answer = run.answer()
+            unmet = [failure.text for failure in run.failures]
             pending = run.pending
+        elif options["playbook"] == DRIFT:
+            answer = find_drift(site)
+        else:
+            answer = undo(site, from_data(BackupSearch, options["search"]).changes)
 
         warnings = ShownWarnings.of(self._diagnostics, acceptance)
         for line in warnings.lines:
             warn_at_once(self._display, line)
         notes = [*probed.get("lines", ()), *ShownWarnings.of(self._repeated, acceptance).lines, *warnings.accepted]
         hosts = self._variables["groups"].get("ovn_chassis", [])
+        next_hops = pending.planned.next_hops if pending else []
 
         return {
             **make_printable({**answer._asdict(), "lines": [*answer.lines, *notes], "unmet": unmet}),
             "changed": answer.changed or bool(self._diffs),  # Ansible shows only the diff of a change
-            "pending": pending,
-            "probes": list(probes(pending.get("next_hops", ()), hosts, self._variables["hostvars"], check)),
+            "pending": to_data(pending or {}),
+            "probes": list(probes(next_hops, hosts, self._variables["hostvars"], site.variables.check)),
             "diff": self._diffs,
             "warnings": self._warnings_of_ansible,
             "diagnostics": warnings.records,
         }
 
-    def call(self, options: Mapping[str, Any], diff: bool) -> Result:
+    def call(self, options: Mapping[str, Any], diff: bool) -> ModuleResult:
         """Run the module as a task with `diff` would, and keep its warnings."""
         task_diff = self._task.diff
         self._task.diff = diff
@@ -173,7 +212,7 @@ class ActionModule(ActionBase):
         self._diagnostics += [Diagnostic(**record) for record in result.get("diagnostics", ())]
         return dict(result)
 
-    def show(self, diff: Result) -> None:
+    def show(self, diff: Diff) -> None:
         """Print the summary of a diff at once, and its rows with the result."""
         if not self._task.no_log:
             show_summary(self._display, diff)
@@ -189,3 +228,8 @@ class ActionModule(ActionBase):
         """Print a line at once."""
         if is_read_by_people() and not self._task.no_log:
             self._display.display("  " + make_printable(" ".join(line.splitlines())))
+
+
+def _refuse(reasons: Iterable[str]) -> None:
+    if lines := list(reasons):
+        raise StepFailed(lines)

@@ -13,30 +13,41 @@ short_description: "Internal: Apply or compare the documents of a repository"
 version_added: 1.0.0
 description:
   - Runs the C(northbound.ovn.apply), C(northbound.ovn.drift) and C(northbound.ovn.undo) playbooks.
-  - Except with O(step=read), a refusal or a failed test does not fail the task, but sets RV(failure).
+  - The action reads the variables of the playbook itself.
+  - With O(step=run), a refusal or a failed test does not fail the task, but sets RV(failure).
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
-  step:
-    description: V(read) checks the variables and reads the documents. The others do the work of their playbook.
+  playbook:
+    description: The playbook that runs the action.
     type: str
-    choices: [read, apply, drift, undo]
+    choices: [apply, drift, undo]
     required: true
-  given:
-    description: The variables of the playbook that the step needs.
-    type: dict
-    required: true
+  step:
+    description:
+      - V(read) checks the variables and reads the documents.
+      - V(find_backups) looks for the backups of the owners' last changes on this host.
+      - V(run) does the work of the playbook.
+    type: str
+    choices: [read, find_backups, run]
+    default: run
   content:
-    description: RV(content) of the step V(read).
+    description: RV(content) of the V(read) step.
+    type: dict
+  connection:
+    description: Options such as C(remotes), for the documents.
     type: dict
     default: {}
-  defaults:
-    description: Options such as C(remotes), under C(topology) for the documents and C(reachability) for the tests.
+  test_connection:
+    description: Options such as C(remotes), for the tests.
     type: dict
     default: {}
+  search:
+    description: For V(undo), the RV(outcome) of the V(find_backups) step.
+    type: dict
   probed:
-    description: For a second call of V(apply), the RV(pending) result of the first one as C(planned), its C(lines), and
-      the C(results) of RV(probes).
+    description: For a second call of V(apply), the RV(pending) result of the first one as C(reviewed), its C(lines),
+      and the C(results) of RV(probes).
     type: dict
 extends_documentation_fragment:
   - northbound.ovn._internal
@@ -46,8 +57,8 @@ extends_documentation_fragment:
 EXAMPLES = r"""
 - name: Read the documents of all owners
   northbound.ovn.internal_repository:
+    playbook: apply
     step: read
-    given: {directory: documents, order: [], selected: [], user: alice, settings: {}}
   run_once: true
 """
 
@@ -56,31 +67,35 @@ content:
   description: The owners and their documents.
   returned: with O(step=read)
   type: dict
+outcome:
+  description: The last changes, and the reasons why this host cannot undo them.
+  returned: with O(step=find_backups)
+  type: dict
 lines:
   description: The answer, for M(northbound.ovn.internal_answer).
-  returned: unless O(step=read)
+  returned: with O(step=run)
   type: list
   elements: str
 artifacts:
   description: In check mode, the digest for the next job of an AWX workflow.
-  returned: unless O(step=read)
+  returned: with O(step=run)
   type: dict
 failure:
   description: A sentence if the run must fail; otherwise empty.
-  returned: unless O(step=read)
+  returned: with O(step=run)
   type: str
 pending:
   description: The reviewed change, if its next hops must be probed before it is written.
-  returned: unless O(step=read)
+  returned: with O(step=run)
   type: dict
 probes:
   description: The chassis that must probe them, each with its queries.
-  returned: unless O(step=read)
+  returned: with O(step=run)
   type: list
   elements: dict
 unmet:
   description: Each connection that has failed its expectation.
-  returned: unless O(step=read)
+  returned: with O(step=run)
   type: list
   elements: str
 """

@@ -30,10 +30,9 @@ options:
     description:
       - V(review) plans the changes and tests them in a sandbox. V(compare) plans them, and lists the rules of others.
       - V(write) writes them, tests the site, and rolls back after a failure. In check mode, it only reviews.
-      - V(roll_back) restores the state before O(written), for a play that runs its own test after V(write).
       - V(find_backups) looks for the backups of the owners' last changes.
     type: str
-    choices: [review, compare, write, roll_back, find_backups]
+    choices: [review, compare, write, find_backups]
     required: true
   owners:
     description: The owners, in the order to plan them.
@@ -71,9 +70,6 @@ options:
     type: list
     elements: str
     default: []
-  written:
-    description: For O(step=roll_back), the RV(outcome) of V(write).
-    type: dict
   unaffected:
     description: For O(step=write), the positions of the expectations that the review has only simulated.
     type: list
@@ -103,7 +99,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 outcome:
-  description: The facts from which M(northbound.ovn.internal_repository) builds its answer.
+  description: The record from which M(northbound.ovn.internal_repository) builds its answer.
   returned: success
   type: dict
 diagnostics:
@@ -129,6 +125,8 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
     start,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.plain_data import to_data
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import SitePlan, WrittenChange
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.review import (
     compare,
     find_backups,
@@ -139,17 +137,16 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.ta
 NAMES: dict[str, Any] = {"type": "list", "elements": "str", "default": []}
 
 
-def write(task: RepositoryTask) -> dict[str, Any]:
+def write(task: RepositoryTask) -> SitePlan | WrittenChange:
     """Change the site."""
     from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.change import SiteChange
 
     if task.module.check_mode:
         return review(task)
-    change = SiteChange(task)
-    return change.run() if task.params["step"] == "write" else change.roll_back()
+    return SiteChange(task).run()
 
 
-STEPS = {"review": review, "compare": compare, "write": write, "roll_back": write, "find_backups": find_backups}
+STEPS = {"review": review, "compare": compare, "write": write, "find_backups": find_backups}
 
 
 def main() -> None:
@@ -168,7 +165,6 @@ def main() -> None:
             "digests": NAMES,
             "test": {"type": "dict"},
             "ports": NAMES,
-            "written": {"type": "dict"},
             "unaffected": {**NAMES, "elements": "int"},
             "sources": {"type": "dict", "default": {}},
             "managed_elsewhere": OWNER_SPEC["managed_elsewhere"],
@@ -179,7 +175,8 @@ def main() -> None:
     def work() -> dict[str, Any]:
         with closing(northbound(module.params)) as client:
             outcome = STEPS[module.params["step"]](RepositoryTask(module, client))
-        return {"changed": outcome.pop("changed", False), "outcome": outcome}
+        changed = isinstance(outcome, WrittenChange) and bool(outcome.backups)
+        return {"changed": changed, "outcome": to_data(outcome)}
 
     guarded(module, work)
 

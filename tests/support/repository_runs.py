@@ -12,25 +12,22 @@ from pathlib import Path
 from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.undo import undo_host
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun, ApplySettings
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.plain_data import from_data
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import BackupSearch
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.apply import ApplyRun
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.drift import find_drift
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.settings import RunSettings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.site import DocumentSite, RunAnswer
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.undo import UndoSettings, undo
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.undo import undo
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.variables import (
+    APPLY,
+    Variables,
+    variables_of,
+)
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_texts
 
-DEFAULTS = ApplySettings(
-    check=False,
-    diff=False,
-    expectations=[],
-    digest="",
-    prune_limit="100%",
-    only_own=True,
-    repository="",
-    wait="none",
-    comment="",
-)
+DEFAULTS = Variables(prune_limit="100%", wait="none", protect_running=False)
 
 
 class RepositoryRuns:
@@ -48,44 +45,39 @@ class RepositoryRuns:
         self.before_write: Optional[Callable[[], object]] = None
         self.warnings: list[str] = []
         self.repeated: list[str] = []  # the codes of the warnings in the answer
-        self.checkout: Mapping[str, Any] = {}  # further keys of `document_settings`
+        self.checkout = RunSettings([], "test")  # the documents decide its owners
 
     def commit(self, *networks: dict[str, Any]) -> None:
         """Add or replace network definitions."""
         self.documents.update({network["name"]: network for network in networks})
 
-    def apply(self, fails: Optional[str] = "", **settings: Any) -> RunAnswer:
+    def apply(self, fails: Optional[str] = "", **variables: Any) -> RunAnswer:
         """Run apply, without a chassis that answers probes. With `fails=None`, the test judges the outcome."""
-        run = ApplyRun(self.site(sorted(self.documents)), replace(DEFAULTS, **settings))
+        run = ApplyRun(self.site(sorted(self.documents), **variables))
         answer = run.answer()
         return _expected(run.answer_after_probes(run.pending, []) if run.pending else answer, fails)
 
     def drift(self, fails: str = "") -> RunAnswer:
         """Run drift."""
-        return _expected(find_drift(self.site(sorted(self.documents)), "", []), fails)
+        return _expected(find_drift(self.site(sorted(self.documents))), fails)
 
-    def undo(self, *owners: str, fails: str = "", only_own: bool = True) -> RunAnswer:
+    def undo(self, *owners: str, fails: str = "", **variables: Any) -> RunAnswer:
         """Run undo."""
-        search = run_module("internal_repository_step", {**self.options, "step": "find_backups", "owners": owners})
-        changes = undo_host({"central": search})["changes"]
-        settings = UndoSettings(
-            check=False, diff=False, digest="", wait="none", comment="", changes=changes, only_own=only_own
-        )
-        return _expected(undo(self.site(list(owners)), settings), fails)
+        site = self.site(list(owners), **variables)
+        search = from_data(BackupSearch, site.find_backups()["outcome"])
+        assert not search.errors
+        return _expected(undo(site, search.changes), fails)
 
-    def site(self, owners: list[str]) -> DocumentSite:
-        """Start a run for some owners."""
+    def site(self, owners: list[str], **variables: Any) -> DocumentSite:
+        """Start a run for some owners, with fields of `Variables` as a user would write them."""
+        for key, variable in variables_of(APPLY).items():
+            if key in variables:
+                variables[key] = variable.parse(variables[key])
         self.warnings = []
         self.repeated = []
-        run = {
-            **self.checkout,
-            "owners": owners,
-            "existing": owners,
-            "is_partial": False,
-            "user": self.checkout.get("user", "test"),
-        }
+        run = replace(self.checkout, owners=owners, existing=owners)
         texts = {owner: json.dumps(document) for owner, document in self.documents.items()}
-        return DocumentSite(self, run, texts, {"topology": self.options, "reachability": self.test_options})
+        return DocumentSite(self, replace(DEFAULTS, **variables), run, texts, self.options, self.test_options)
 
     def call(self, options: Mapping[str, Any], diff: bool) -> Result:
         """Run the module."""

@@ -23,6 +23,9 @@ class TaskSettings(Mapping[str, Any]):
     def __getitem__(self, name: str) -> Any:
         return self._evaluate(self._variables[name])
 
+    def __contains__(self, name: object) -> bool:
+        return name in self._variables
+
     def __iter__(self) -> Iterator[str]:
         return iter(self._variables)
 

@@ -64,7 +64,7 @@ def site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Site]:
 
 
 def test_unreviewed_change_is_not_written(site: Site) -> None:
-    apply(site, CHANGED, digest="0123456789ab", fails="the change is not the reviewed one")
+    apply(site, CHANGED, digests="0123456789ab", fails="the change is not the reviewed one")
     assert "note" not in dict(second_port(site)["external_ids"][1])
 
 

@@ -18,6 +18,8 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import shared_rows
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client, Select
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository import unaffected
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.plain_data import to_data
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import ExpectationResults
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
@@ -102,14 +104,14 @@ def test_shared_rows(nb: Ovsdb, sb: Ovsdb, directory: Path, monkeypatch: pytest.
     runs.commit(edited(network(chance.randrange(2, len(TEAMS))), chance))
 
     monkeypatch.setattr(shared_rows, "MOST_SEARCHES", chance.choice([0, 3]))
-    plans = runs.site(TEAMS).plan("review", diff=False, prune_limit="100%")["plans"]
-    assert [plan["owner"] for plan in plans] == TEAMS
+    plans = runs.site(TEAMS).plan("review", diff=False, prune_limit="100%").plans
+    assert [plan.owner for plan in plans] == TEAMS
     for plan in plans:
-        options = {**runs.options, **runs.documents[plan["owner"]], "prune_limit": "100%"}
+        options = {**runs.options, **runs.documents[plan.owner], "prune_limit": "100%"}
         alone = run_module("network", options, check=True, warnings=True)
-        assert plan["counts"] == alone["counts"]
-        assert unordered(plan["advice"]) == unordered(alone.get("diagnostics", []))
-    assert sum("other-" in str(plan["advice"]) for plan in plans) >= 1
+        assert plan.counts == alone["counts"]
+        assert unordered(to_data(plan.warnings)) == unordered(alone.get("diagnostics", []))
+    assert sum("other-" in str(plan.warnings) for plan in plans) >= 1
 
 
 def test_owners_that_would_change(nb: Ovsdb, sb: Ovsdb, directory: Path) -> None:
@@ -151,9 +153,11 @@ def _runs(directory: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Reposito
     site.stop()
 
 
-def review(runs: RepositoryRuns) -> Result:
+def review(runs: RepositoryRuns) -> ExpectationResults:
     test = {**runs.test_options, "expectations": expectations()}
-    return dict(runs.site(TEAMS).plan("review", diff=False, prune_limit="100%", test=test)["test"])
+    results = runs.site(TEAMS).plan("review", diff=False, prune_limit="100%", test=test).test
+    assert results
+    return results
 
 
 @pytest.mark.slow
@@ -167,11 +171,11 @@ def test_no_failure_is_missed(runs: RepositoryRuns, monkeypatch: pytest.MonkeyPa
     monkeypatch.setattr(unaffected, "MOST_PORTS", 10)
     large = review(runs)
 
-    failing = [failure["expectation"] for failure in small["failures"]]
-    assert (small["unaffected"], small["answered_by"]) == ([], "packets")
-    assert large["unaffected"]
-    assert set(failing).isdisjoint(large["unaffected"])
-    assert [failure["expectation"] for failure in large["failures"]] == failing
+    failing = [failure.expectation for failure in small.failures]
+    assert (small.unaffected, small.answered_by) == ([], "packets")
+    assert large.unaffected
+    assert set(failing).isdisjoint(large.unaffected)
+    assert [failure.expectation for failure in large.failures] == failing
 
 
 @pytest.mark.slow

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -16,7 +15,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.ho
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.site import RunAnswer
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.repository_runs import DEFAULTS, RepositoryRuns
+from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
 
 OLD = "public 0 192.0.2.254"
 
@@ -35,12 +34,13 @@ def probed(
 ) -> RunAnswer:
     """Run apply with chassis at which some next hops answer, if need be only the requests of a router."""
     stamp = nb.stamp()
-    run = ApplyRun(runs.site(sorted(runs.documents)), replace(DEFAULTS, check=check))
+    run = ApplyRun(runs.site(sorted(runs.documents), check=check))
     run.answer()
     assert nb.stamp() == stamp
+    assert run.pending
 
     results = []
-    for probe in probes(run.pending["next_hops"], ["gw1", "gw2", "elsewhere"], {}, check):
+    for probe in probes(run.pending.planned.next_hops, ["gw1", "gw2", "elsewhere"], {}, check):
         replies = {}
         for query in (HopQuery(**fields) for fields in probe["queries"]):
             answers = query.key in answering and (bool(query.router_ip) or not needs_router)

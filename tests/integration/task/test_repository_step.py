@@ -64,7 +64,7 @@ def apply_and_undo(runs: RepositoryRuns, site: Networks, *networks: dict[str, An
     runs.apply()
     before = rows(site)
     runs.commit(*networks)
-    runs.apply(digest=runs.apply(check=True).artifacts["ovn_apply_digest"])
+    runs.apply(digests=runs.apply(check=True).artifacts["ovn_apply_digest"])
     runs.drift()
     runs.undo(*(definition["name"] for definition in networks))
     assert rows(site) == before
@@ -137,19 +137,6 @@ def test_undo_removes_a_new_peer_of_a_routed_network(runs: RepositoryRuns, site:
     runs.drift()
 
 
-def test_later_step_rolls_back(runs: RepositoryRuns, site: Networks) -> None:
-    runs.commit(network("blue"))
-    runs.apply()
-    before = rows(site)
-    runs.commit(network("blue", db={}))
-    run = runs.site(["blue"])
-    written = run.write(run.plan("review", diff=False), wait="none", backup=True)["outcome"]
-    assert rows(site) != before
-    options = {"owners": ["blue"], "documents": run.documents, "written": written, "wait": "none"}
-    assert run_module("internal_repository_step", {**runs.options, **options, "step": "roll_back"})["changed"]
-    assert rows(site) == before
-
-
 def test_check_mode_writes_nothing(runs: RepositoryRuns, site: Networks) -> None:
     options = {"step": "write", "owners": ["blue"], "documents": {"blue": json.dumps(network("blue"))}}
     assert run_module("internal_repository_step", {**runs.options, **options}, check=True)["outcome"]["plans"][0][
@@ -169,7 +156,7 @@ def test_part_of_a_reviewed_change(runs: RepositoryRuns) -> None:
     runs.commit(network("blue", www={}), network("red", mail={}))
     digest = runs.apply(check=True).artifacts["ovn_apply_digest"]
     runs.commit(network("red"))
-    runs.apply("only a part of the reviewed change", digest=digest)
+    runs.apply("only a part of the reviewed change", digests=digest)
 
 
 def test_part_of_a_change_that_was_undone(runs: RepositoryRuns) -> None:
@@ -177,10 +164,10 @@ def test_part_of_a_change_that_was_undone(runs: RepositoryRuns) -> None:
     runs.apply()
     runs.commit(network("blue", www={}), network("red", mail={}))
     digest = runs.apply(check=True).artifacts["ovn_apply_digest"]
-    runs.apply(digest=digest)
+    runs.apply(digests=digest)
     runs.undo("blue", "red")
     runs.commit(network("red"))
-    runs.apply("only a part of the reviewed change", digest=digest)
+    runs.apply("only a part of the reviewed change", digests=digest)
 
 
 def test_only_directory_is_renamed(runs: RepositoryRuns) -> None:
@@ -236,7 +223,7 @@ def test_review_answer_and_database_agree(runs: RepositoryRuns, site: Networks, 
         before = rows(site)
         runs.commit(*random_commit(chance))
         review = runs.apply(check=True)
-        lines = change_lines(runs.apply(digest=review.artifacts["ovn_apply_digest"]).lines)
+        lines = change_lines(runs.apply(digests=review.artifacts["ovn_apply_digest"]).lines)
         assert lines == change_lines(review.lines)
 
         for name, definition in runs.documents.items():
@@ -282,7 +269,7 @@ def test_competing_writer(runs: RepositoryRuns, site: Networks, seed: int, monke
         added = {f"rival-{number}": {"floating_ip": "auto"}}
         old[rival]["workloads"].update(added)
         rivals.append(old[rival])
-        answer = runs.apply(None, digest=review.artifacts["ovn_apply_digest"])
+        answer = runs.apply(None, digests=review.artifacts["ovn_apply_digest"])
         assert not rivals
 
         if answer.failure:

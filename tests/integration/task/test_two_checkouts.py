@@ -59,9 +59,9 @@ class Clone:
 
     def apply(self, fails: str | None = "", revision: str = "", **settings: Any) -> RunAnswer:
         documents = self.path / "documents"
-        self.runs.checkout = document_settings(documents, [], [], self.path.name, {}, revision)
+        self.runs.checkout = document_settings(documents, [], [], self.path.name, {"awx_project_revision": revision})
         self.runs.documents = {owner: json.loads((documents / owner / "network.json").read_text()) for owner in OWNERS}
-        return self.runs.apply(fails, **{"refuse_stale": True, **settings})
+        return self.runs.apply(fails, **settings)
 
 
 @pytest.fixture(name="clone")

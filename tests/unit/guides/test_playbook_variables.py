@@ -15,6 +15,7 @@ from typing import Any
 
 import jinja2
 import pytest
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.variables import Empty, variables_of
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.project.sources import load_yaml
 
@@ -49,6 +50,7 @@ class _Playbook:
     def __init__(self, name: str) -> None:
         self.parts: list[Any] = []
         self.defined: dict[str, Any] = {}
+        self._table = {variable.name: variable for variable in variables_of(name).values()}
         self._loading: list[Path] = []
         self._load(ROOT / f"playbooks/{name}.yml")
 
@@ -87,10 +89,12 @@ class _Playbook:
         while new:
             found |= new
             new = {name for variable in new for name in _names(self.defined.get(variable))} - found
-        return found
+        return found | set(self._table)
 
     def defaults(self, variable: str) -> list[Any]:
         """Return the constants that the expressions use if a variable is not set."""
+        if variable in self._table:
+            return [self._table[variable].default]
         found = []
         for expression in _expressions([self.parts, self.defined]):
             for node in expression.find_all(jinja2.nodes.Filter):
@@ -101,6 +105,8 @@ class _Playbook:
 
     def accepts_blank(self, variable: str) -> bool:
         """Return whether the empty text has the same meaning as no value, at least in AWX."""
+        if variable in self._table:
+            return self._table[variable].empty is not Empty.ERROR
         for expression in _expressions([self.parts, self.defined]):
             for node in expression.find_all((jinja2.nodes.Filter, jinja2.nodes.Test)):
                 if (

@@ -21,7 +21,6 @@ from ..._manage.effects.ineffective import effect_warnings
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
 from ..._manage.topology.history.record import Record
 from ..._manage.topology.history.request import LONGEST
-from ..._manage.topology.ownership.journal import CHANGE_ID
 from ..._ovn.southbound.port_reasons import port_results
 from ..._ovn.southbound.ports import find_ports
 from ..._ovn.southbound.responsive import unresponsive_chassis, wait_for_others
@@ -29,6 +28,7 @@ from ..._ovn.southbound.unconnected import unconnected
 from ..manage_document import allowed_interruptions, result_of
 from ..module import southbound
 from ..warning_module import warn
+from .results import Diff, Rollback, WrittenChange
 from .task import RepositoryTask
 
 _PATIENCE = 15  # seconds; a running chassis answers within one
@@ -41,59 +41,51 @@ class SiteChange:
         self._task = task
         self._params = task.params
         self._southbound = partial(southbound, task.params)
-        self._is_confirmed = False
-        self._result: dict[str, Any] = {"unresponsive": []}
+        self._result = WrittenChange()
 
-    def run(self) -> dict[str, Any]:
+    def run(self) -> WrittenChange:
         """Return the result of the step."""
         task = self._task
         params = self._params
         documents = task.documents(params["prune_limit"])
         if params["wait"] == "hv":
             patience = min(_PATIENCE, params["timeout"] / 2)
-            self._result["unresponsive"] = unresponsive_chassis(task.client, self._southbound, patience)
+            self._result.unresponsive = unresponsive_chassis(task.client, self._southbound, patience)
         bound = [port["logical_port"] for port in self._bindings(params["ports"]) if port["chassis"]]
 
         task.restart_timeout(task.client)
         digests = dict(zip(params["owners"], params["digests"]))
         plan = task.write(documents, digests, may_interrupt=allowed_interruptions(params))
-        self._result["changes"] = {owner: plan.changes[owner].record.id for owner in plan.changing}
-        self._result["backups"] = {owner: plan.changes[owner].record.backup_file for owner in plan.changing}
+        self._result.backups = {owner: plan.changes[owner].record.backup_file or "" for owner in plan.changing}
         for change in plan.changes.values():
             if not change.record.backup_file and change.outcome.changes:
                 warn(task.module, change.record.reviewed.warnings)
 
         if plan.changing and not self._works(plan, bound) and not params["undo"]:
-            self._roll_back(self._result["changes"])
-        return {**self._result, "changed": bool(plan.changing), "confirmed": self._is_confirmed}
-
-    def roll_back(self) -> dict[str, Any]:
-        """Roll back the change of an earlier step."""
-        self._result = dict(self._params["written"])
-        self._is_confirmed = True
-        self._roll_back(self._result["changes"])
-        return {**self._result, "changed": bool(self._result["rollback"]["restored"])}
+            self._roll_back({owner: plan.changes[owner].record.id for owner in plan.changing})
+        return self._result
 
     def _works(self, plan: RepositoryPlan, bound: list[str]) -> bool:
+        result = self._result
         try:
             self._wait_for_effect(plan)
-            self._is_confirmed = True
+            result.is_confirmed = True
             if not self._params["test"]:
                 return True
-            self._result["test"] = self._task.test()
+            result.test = self._task.test()
             # A test also passes for a port that no chassis has bound.
             unbound = [port for port in self._bindings(self._params["ports"]) if not port["chassis"]]
-            self._result["unbound"] = [port for port in unbound if port["logical_port"] in bound]
-            self._result["detached"] = [port["logical_port"] for port in unbound if port["type"] == ""]
         except (Exception, WorkTooLong) as e:  # noqa: BLE001 - the rollback must follow any error
-            self._result["error"] = str(e) or repr(e)
+            result.error = str(e) or repr(e)
             return False
-        return not self._result["test"]["failures"] and not self._result["unbound"]
+        result.unbound = {port["logical_port"]: port["reasons"] for port in unbound if port["logical_port"] in bound}
+        result.detached = [port["logical_port"] for port in unbound if port["type"] == ""]
+        return not result.test.failures and not result.unbound
 
     def _wait(self) -> int:
         client = self._task.client
         self._task.restart_timeout(client)
-        return wait_for_others(client, self._southbound, self._params["wait"], self._result["unresponsive"])
+        return wait_for_others(client, self._southbound, self._params["wait"], self._result.unresponsive)
 
     def _wait_for_effect(self, plan: RepositoryPlan) -> None:
         level = self._params["wait"]
@@ -117,18 +109,18 @@ class SiteChange:
             return port_results(view, missing, unconnected(client, view))
 
     def _roll_back(self, written: Mapping[str, str]) -> None:
-        rollback: dict[str, Any] = {"restored": [], "overtaken": [], "confirmed": self._params["wait"] == "none"}
-        self._result["rollback"] = rollback
+        rollback = Rollback(is_confirmed=self._params["wait"] == "none")
+        self._result.rollback = rollback
         try:
             self._restore(written, rollback)
             # Whatever has delayed the change would delay the rollback too.
-            if rollback["restored"] and self._is_confirmed and not rollback["confirmed"]:
+            if rollback.restored and self._result.is_confirmed and not rollback.is_confirmed:
                 self._wait()
-                rollback["confirmed"] = True
+                rollback.is_confirmed = True
         except (TaskError, WorkTooLong) as e:
-            rollback["error"] = str(e)
+            rollback.error = str(e)
 
-    def _restore(self, written: Mapping[str, str], rollback: dict[str, Any]) -> None:
+    def _restore(self, written: Mapping[str, str], rollback: Rollback) -> None:
         """Restore the owners whose rows have not changed again.
 
         The order leaves no gap: the comparison finds changes before it, and the digests reject later ones.
@@ -139,25 +131,25 @@ class SiteChange:
             task.restart_timeout(task.client)
             backups = task.restoring(changes)
             plan = plan_in_any_order(task.new_review, backups)
-            overtaken = list(self._later_changes(changes))
+            overtaken = dict(self._later_changes(changes))
             if not overtaken:
                 for error in plan.errors.values():
                     raise error
                 comment = ": ".join(filter(None, ["Automatic rollback", self._params["comment"]]))
                 task.write(backups, plan.digests, comment=comment[: LONGEST["comment"]])
-                rollback["restored"] = list(changes)
+                rollback.restored = list(changes)
                 return
-            rollback["overtaken"] += overtaken
-            for later in overtaken:
-                del changes[later["owner"]]
+            rollback.overtaken.update(overtaken)
+            for owner in overtaken:
+                del changes[owner]
 
     def _backup_of(self, owner: str, change: str) -> Path:
-        file = self._task.backups(owner).find(change) if CHANGE_ID.fullmatch(change) else None
+        file = self._task.backups(owner).find(change)
         if file is None:
             raise NotFound(f"the backup of {owner} no longer exists")
         return file
 
-    def _later_changes(self, owners: Collection[str]) -> Iterator[dict[str, Any]]:
+    def _later_changes(self, owners: Collection[str]) -> Iterator[tuple[str, Diff]]:
         task = self._task
         for document in task.documents("100%"):
             if document.owner in owners:
@@ -165,4 +157,4 @@ class SiteChange:
                 change = document.apply(task.client, Record(), check=True)
                 if change.outcome.changes:
                     result = result_of(task.module, change.outcome, change.record, document.owner)
-                    yield {**result, "owner": document.owner}
+                    yield document.owner, result.get("diff", {})

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import closing, suppress
-from typing import Any, NamedTuple, Optional
+from typing import NamedTuple, Optional
 
 from ..._base.addresses import ips_of, text_of, version_of, version_of_text
 from ..._base.errors import TaskError
@@ -21,6 +21,7 @@ from ..._manage.topology.apply import TopologyOutcome
 from ..._ovn.network.read import read_stored_network
 from ..._ovn.network.records import NO_ROUTER, Texts
 from ..module import southbound
+from .results import NextHop
 from .task import RepositoryTask
 
 _TABLES = (ROUTE, ROUTER_PORT, PORT, SWITCH, DHCP)  # only their changes can move a next hop
@@ -39,7 +40,7 @@ class _Hop(NamedTuple):
     gateways: Texts = ()
 
 
-def changed_next_hops(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[dict[str, Any]]:
+def changed_next_hops(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[NextHop]:
     """Return each new next hop, with the one that it replaces and the chassis to ask."""
     for owner in plan.changing:
         outcome = plan.changes[owner].outcome
@@ -56,21 +57,21 @@ def changed_next_hops(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[di
                 yield _described(owner, old, new, _chassis(task))
 
 
-def _described(owner: str, old: Optional[_Hop], new: _Hop, chassis: Optional[list[ChassisNetworks]]) -> dict[str, Any]:
+def _described(owner: str, old: Optional[_Hop], new: _Hop, chassis: Optional[list[ChassisNetworks]]) -> NextHop:
     physical = new.query.network
     asked = new.gateways or gateways_for(physical, chassis or ())[:_MOST_CHASSIS]
     is_mapped = any(host.name in asked and physical in host.networks for host in chassis or ())
     probing = set(asked)
     if old:
         probing.update(old.gateways)
-    return {
-        "owner": owner,
-        "old": old.query._asdict() if old else None,
-        "new": new.query._asdict(),
-        "chassis": sorted(probing),
-        "is_unmapped": chassis is not None and not is_mapped,
-        "is_uplink": bool(new.gateways),
-    }
+    return NextHop(
+        owner=owner,
+        old=old.query if old else None,
+        new=new.query,
+        chassis=sorted(probing),
+        is_unmapped=chassis is not None and not is_mapped,
+        is_uplink=bool(new.gateways),
+    )
 
 
 def _chassis(task: RepositoryTask) -> Optional[list[ChassisNetworks]]:

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
 
 from ..._base.errors import NotFound, TaskError
 from ..._manage.repository.documents import OwnerChange
@@ -16,56 +15,64 @@ from ..._manage.topology.history.backup_files import BackupFailed
 from ..._manage.topology.history.last_change import last_change
 from ..._manage.topology.ownership.journal import time_of
 from ..._manage.topology.ownership.managed_elsewhere import places
+from ..._manage.topology.ownership.source import Source
 from ..manage_document import result_of
 from .next_hops import changed_next_hops
+from .results import BackupSearch, LastChange, OwnerPlan, SitePlan
 from .side_effects import lost_failovers, lost_groups, undone_manual_edits
 from .task import RepositoryTask
 
-Result = dict[str, Any]
 
-
-def compare(task: RepositoryTask) -> Result:
+def compare(task: RepositoryTask) -> SitePlan:
     """Return the changes that the documents would make, and the rules of others that affect their ports."""
     plan = plan_in_any_order(task.new_review, task.documents("100%"))
     task.restart_timeout(plan.staged)
-    rules = foreign_rules(
-        plan.staged.unchanged(), task.params["owners"], places(task.params["managed_elsewhere"] or ())
-    )
-    return {**_described(task, plan), "foreign_rules": [rule._asdict() for rule in rules]}
+    result = _described(task, plan)
+    elsewhere = places(task.params["managed_elsewhere"] or ())
+    result.foreign_rules = foreign_rules(plan.staged.unchanged(), task.params["owners"], elsewhere)
+    return result
 
 
-def review(task: RepositoryTask) -> Result:
+def review(task: RepositoryTask) -> SitePlan:
     """Plan the changes, compare them with the reviewed digests, and test them."""
     plan = plan_in_any_order(task.new_review, task.documents(task.params["prune_limit"]))
     if task.params["backup"]:
         _check_backups(task, plan)
-    result = {**_described(task, plan), **_compared_digests(task, plan)}
-    result["next_hops"] = [] if task.params["undo"] else list(changed_next_hops(task, plan))
-    side_effects = [*lost_failovers(task, plan), *lost_groups(task, plan)]
+    result = _described(task, plan)
+    if task.params["digest"] and plan.changing:
+        reviewed = set(task.params["digest"].split(","))
+        result.unreviewed = [owner for owner in plan.changing if plan.digests[owner] not in reviewed]
+        result.is_incomplete = _is_incomplete(task, plan, reviewed)
+    result.side_effects = [*lost_failovers(task, plan), *lost_groups(task, plan)]
     if not task.params["undo"]:
-        side_effects += undone_manual_edits(task, plan)
-    result["side_effects"] = [warning.to_result() for warning in side_effects]
-    result["undone_sources"] = dict(_undone_sources(task, plan))
-    if not task.params["test"] or result["errors"] or result["unreviewed"] or result["incomplete"]:
+        result.next_hops = list(changed_next_hops(task, plan))
+        result.side_effects += undone_manual_edits(task, plan)
+        result.undone_sources = dict(_undone_sources(task, plan))
+    if not task.params["test"] or result.errors or result.unreviewed or result.is_incomplete:
         return result
 
     try:
-        return {**result, "test": task.test(plan if plan.changing else None)}
+        result.test = task.test(plan if plan.changing else None)
     except NotFound as e:
-        hint = "\nIf this change removes it, remove the expectation too." if plan.changing else ""
-        return {**result, "error": e.message + hint}
+        result.test_error = e.message
+        if plan.changing:
+            result.test_error += "\nIf this change removes it, remove the expectation too."
     except TaskError as e:
-        return {**result, "error": e.message}
+        result.test_error = e.message
+    return result
 
 
-def _undone_sources(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[tuple[str, Result]]:
+def _undone_sources(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[tuple[str, Source]]:
     """Return the owners whose last change is a rollback, each with the source of what it has rolled back."""
     entries = task.journal.entries()
     for owner in plan.changing:
         change = task.journal.latest(owner)
         entry = entries.get(str(change), {})
-        if entry.get("undone") and isinstance(entry.get("replaced_source"), dict):
-            yield owner, {**entry["replaced_source"], "user": entry.get("user"), "change": change}
+        if not entry.get("undone") or not isinstance(entry.get("replaced_source"), dict):
+            continue
+        source = Source.parse({**entry["replaced_source"], "user": entry.get("user"), "change": change})
+        if source:
+            yield owner, source
 
 
 def _check_backups(task: RepositoryTask, plan: RepositoryPlan) -> None:
@@ -76,57 +83,68 @@ def _check_backups(task: RepositoryTask, plan: RepositoryPlan) -> None:
             plan.errors[owner] = e
 
 
-def _compared_digests(task: RepositoryTask, plan: RepositoryPlan) -> Result:
-    """Return the owners with unreviewed changes, and whether part of the reviewed change is missing."""
-    if not task.params["digest"] or not plan.changing:
-        return {"unreviewed": [], "incomplete": False}
-
-    reviewed = set(task.params["digest"].split(","))
+def _is_incomplete(task: RepositoryTask, plan: RepositoryPlan, reviewed: set[str]) -> bool:
+    """Whether a run for the whole repository lacks a reviewed change that is not written yet."""
+    if not set(task.params["directories"]) <= set(task.params["owners"]):
+        return False
     planned = {change.record.reviewed.digest for change in plan.changes.values()}
     journal = task.journal
     entries = journal.entries()
     written = {entries.get(str(journal.latest(owner)), {}).get("digest") for owner in journal.owners()}
-    is_whole = set(task.params["directories"]) <= set(task.params["owners"])
-    return {
-        "unreviewed": [owner for owner in plan.changing if plan.digests[owner] not in reviewed],
-        "incomplete": is_whole and bool(reviewed - planned - written),
-    }
+    return bool(reviewed - planned - written)
 
 
-def _described(task: RepositoryTask, plan: RepositoryPlan) -> Result:
+def _described(task: RepositoryTask, plan: RepositoryPlan) -> SitePlan:
     errors = {**task.invalid, **plan.errors}
     sources = {owner: task.journal.source(owner) for owner in plan.changing}
-    return {
-        "sources": {owner: source._asdict() for owner, source in sources.items() if source},
-        "plans": [_owner_result(task, owner, change) for owner, change in plan.changes.items() if owner not in errors],
-        "errors": [{"owner": owner, "message": error.message} for owner, error in errors.items()],
-        "repository": task.repository,
-        "has_repository_name": bool(task.params["repository"]),
-        "repositories": task.journal.repositories(),
-    }
+    return SitePlan(
+        plans=[_owner_plan(task, owner, change) for owner, change in plan.changes.items() if owner not in errors],
+        errors={owner: error.message for owner, error in errors.items()},
+        repository=task.repository,
+        repositories=task.journal.repositories(),
+        sources={owner: source for owner, source in sources.items() if source},
+    )
 
 
-def _owner_result(task: RepositoryTask, owner: str, change: OwnerChange) -> Result:
+def _owner_plan(task: RepositoryTask, owner: str, change: OwnerChange) -> OwnerPlan:
     header = f"network {owner}" if change.outcome.plans[-1].ownership.derived else f"topology of {owner}"
     result = result_of(task.module, change.outcome, change.record, header)
-    advice = [warning.to_result() for warning in change.warnings]
-    return {**result, "owner": owner, "is_staged": change.is_staged, "advice": advice}
+    return OwnerPlan(
+        owner=owner,
+        changed=result["changed"],
+        is_staged=change.is_staged,
+        digest=result["digest"],
+        counts=result["counts"],
+        summary=result.get("changes", []),
+        unowned=result.get("unowned", []),
+        interruptions=list(change.record.reviewed.interruptions),
+        warnings=change.warnings,
+        diff=result.get("diff", {}),
+    )
 
 
-def find_backups(task: RepositoryTask) -> Result:
+def find_backups(task: RepositoryTask) -> BackupSearch:
     """Return the last change of each owner, and the reasons why this host cannot undo them."""
     journal = task.journal
     entries = journal.entries()
     latest = {owner: entries.get(str(journal.latest(owner)), {}) for owner in journal.owners()}
-    changes = []
-    errors = []
+    search = BackupSearch([], [])
     for owner in task.params["owners"]:
         if entry := latest.get(owner):
             run = entry.get("run")
             together = [other for other, its_entry in latest.items() if run and its_entry.get("run") == run]
-            changes.append({**entry, "time": time_of(str(journal.latest(owner))), "together": together or [owner]})
+            change = LastChange(
+                owner=owner,
+                time=time_of(str(journal.latest(owner))),
+                user=entry.get("user", ""),
+                comment=entry.get("comment", ""),
+                commit=entry.get("commit", ""),
+                counts=entry.get("counts", {}),
+                together=together or [owner],
+            )
+            search.changes.append(change)
         try:
             last_change(journal, owner, task.backups(owner))
         except NotFound as e:
-            errors.append({"owner": owner, "message": e.message})
-    return {"changes": changes, "errors": errors}
+            search.errors.append(e.message)
+    return search

@@ -43,6 +43,7 @@ from ..manage_document import interruptions_of_network, journal_of_site, summari
 from ..manage_network import chassis_of_site
 from ..module import southbound_queries
 from ..sandbox_change import PlannedChange
+from .results import ExpectationResults, FailedCheck
 
 
 class RepositoryTask:
@@ -152,7 +153,7 @@ class RepositoryTask:
         acceptance = Acceptance(self.params["accepted"], "ovn_accept_warnings")
         acceptance.gate([warning.of_owner(owner) for warning in warnings])
 
-    def test(self, plan: Optional[RepositoryPlan] = None) -> dict[str, Any]:
+    def test(self, plan: Optional[RepositoryPlan] = None) -> ExpectationResults:
         """Test the expectations on the site, or in a sandbox that has the planned changes.
 
         Those in the result `unaffected` are only simulated. Real packets decide what a simulation cannot tell.
@@ -174,13 +175,13 @@ class RepositoryTask:
         for check in checks:
             if check["expect"] == "allow":
                 needed.update(filter(None, [check["sent_by"], *check["delivered_to"]]))
-        return {
-            "ports": sorted(needed),
-            "failures": [check for check in checks if not check["passed"]],
-            "unaffected": sorted(unaffected),
-            "answered_by": result["answered_by"],
-            "simulated_because": result["simulated_because"],
-        }
+        return ExpectationResults(
+            ports=sorted(needed),
+            failures=[_failed(check) for check in checks if not check["passed"]],
+            unaffected=sorted(unaffected),
+            answered_by=result["answered_by"],
+            simulated_because=result["simulated_because"],
+        )
 
     def _unaffected(self, plan: RepositoryPlan) -> list[int]:
         from .unaffected import unaffected_expectations
@@ -213,3 +214,7 @@ class RepositoryTask:
         if validation.error_messages:
             raise InvalidValue("; ".join(validation.error_messages), option="ovn_expectations")
         return {**validation.validated_parameters, "warn_simulated": False}
+
+
+def _failed(check: dict[str, Any]) -> FailedCheck:
+    return FailedCheck(check["expectation"], f"{check['name']}: {check['summary']}", check)

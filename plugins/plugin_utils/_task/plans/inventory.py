@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.variables import PLAYBOOKS, variables_of
 
 _COLLECTION = Path(__file__).resolve().parents[4]
 _ALIKE = 0.85  # of 1, as difflib compares
@@ -30,7 +31,10 @@ def _code() -> str:
 
 def known_variables() -> set[str]:
     """Return the variables that the collection's roles and playbooks read."""
-    return set(_VARIABLE.findall(re.sub(r"tags: .*", "", _code())))
+    known = set(_VARIABLE.findall(re.sub(r"tags: .*", "", _code())))
+    for playbook in PLAYBOOKS:
+        known.update(variable.name for variable in variables_of(playbook).values())
+    return known
 
 
 def _nearest(name: str, known: Iterable[str]) -> str:

@@ -8,6 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.plain_data import from_data
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import BackupSearch
+
 from .answers import failure_lines
 
 
@@ -20,8 +23,9 @@ def undo_host(searches: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     for host, result in searches.items():
         if "outcome" not in result:
             refusals += failure_lines(result)
-        elif errors := result["outcome"]["errors"]:
-            refusals += [f"ovn_owner: {error['message']}" for error in errors]
-        else:
-            return {"refusals": [], "host": host, "changes": result["outcome"]["changes"]}
+            continue
+        search = from_data(BackupSearch, result["outcome"])
+        if not search.errors:
+            return {"refusals": [], "host": host, "search": result["outcome"]}
+        refusals += [f"ovn_owner: {error}" for error in search.errors]
     return {"refusals": list(dict.fromkeys(refusals))}

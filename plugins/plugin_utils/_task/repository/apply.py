@@ -9,48 +9,45 @@ The review and the change are separate module runs, so that interrupting a long 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import replace
+from typing import Any, NamedTuple, Optional
 
-from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
     interruption_lines,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.source import Source
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.plain_data import to_data
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import (
+    ExpectationResults,
+    FailedCheck,
+    Rollback,
+    SitePlan,
+    WrittenChange,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import arranged
 
 from . import report
 from .expectation_lines import explain_lines, first, tested_lines, unmet_lines
 from .hop_probes import judge_next_hops, untested_lines
-from .interruptions import check_interruptions, interruptions_in
+from .interruptions import check_interruptions
 from .rollback import rollback_lines
-from .settings import names_in
-from .site import DocumentSite, Result, RunAnswer, StepFailed
+from .site import DocumentSite, ModuleResult, RunAnswer, StepFailed
 from .stale import Checkout
 
-_SHOWN = ("diff", "advice")  # the keys of a plan that the review has used up
 _WITHOUT_PROBES = "If the new next hop will only come up later, add: -e ovn_apply_probe_uplinks=false"
 
 
-@dataclass(frozen=True)
-class ApplySettings:
-    """The variables of the playbook. An empty text stands for one that is not set."""
+class ReviewedChange(NamedTuple):
+    """A change that has passed the review.
 
-    check: bool
-    diff: bool
-    expectations: Sequence[Result]
-    digest: Any
-    prune_limit: Any
-    only_own: Any
-    repository: str
-    wait: str
-    comment: str
-    protect_running: Any = False
-    allow_interruptions: Any = ()
-    refuse_stale: Any = False
-    allow_reverts: Any = ()
-    probe_uplinks: bool = True
-    is_scratch_site: bool = False  # a suggested command would go to the inventory's real hosts
+    :param sources: the version of each directory that is written.
+    :param notes: lines for the answer, about what the review could not check.
+    """
+
+    planned: SitePlan
+    sources: dict[str, Source]
+    notes: list[str]
 
 
 class ApplyRun:
@@ -59,163 +56,165 @@ class ApplyRun:
     If next hops must be probed first, `pending` has the reviewed change for `answer_after_probes`.
     """
 
-    def __init__(self, site: DocumentSite, settings: ApplySettings) -> None:
+    def __init__(self, site: DocumentSite) -> None:
         self._site = site
-        self._settings = settings
+        self._variables = site.variables
         self._checkout = Checkout(site.run)
-        self.failures: list[Result] = []
-        self.pending: Result = {}
+        self.failures: list[FailedCheck] = []
+        self.pending: Optional[ReviewedChange] = None
 
     def answer(self) -> RunAnswer:
         """Do all steps, and return how they have ended."""
         try:
-            planned = self._review()
+            reviewed = self._review()
         except StepFailed as e:
             return report.refused(e.lines)
 
-        if planned["next_hops"] and self._settings.probe_uplinks:
-            plans = [{key: value for key, value in plan.items() if key not in _SHOWN} for plan in planned["plans"]]
-            self.pending = {**planned, "plans": plans}
+        planned = reviewed.planned
+        if planned.next_hops and self._variables.probe_uplinks:
+            plans = [plan._replace(diff={}, warnings=[]) for plan in planned.plans]  # the review has shown them
+            self.pending = reviewed._replace(planned=replace(planned, plans=plans))
             return RunAnswer([])
-        return self._finish(planned, untested_lines(planned["next_hops"]))
+        return self._finish(reviewed, untested_lines(planned.next_hops))
 
-    def answer_after_probes(self, planned: Result, results: Sequence[Result]) -> RunAnswer:
+    def answer_after_probes(self, reviewed: ReviewedChange, results: Sequence[ModuleResult]) -> RunAnswer:
         """Do the remaining steps, unless the results of the chassis show that an uplink would go dead."""
-        verdicts = judge_next_hops(planned["next_hops"], results)
+        verdicts = judge_next_hops(reviewed.planned.next_hops, results)
         if verdicts.dead:
             return report.refused([*verdicts.dead, _WITHOUT_PROBES])
         for warning in verdicts.warnings:
             self._site.host.add_warning(warning, in_answer=True)
-        return self._finish(planned, verdicts.notes)
+        return self._finish(reviewed, verdicts.notes)
 
-    def _finish(self, planned: Result, hop_notes: Sequence[str]) -> RunAnswer:
-        planned = {**planned, "notes": [*planned["notes"], *hop_notes]}
-        if self._settings.check:
-            return self._checked(planned)
-        if not any(plan["is_staged"] for plan in planned["plans"]):
-            return self._applied(planned, {})
+    def _finish(self, reviewed: ReviewedChange, hop_notes: Sequence[str]) -> RunAnswer:
+        reviewed = reviewed._replace(notes=[*reviewed.notes, *hop_notes])
+        if self._variables.check:
+            return self._checked(reviewed)
+        if not reviewed.planned.staged:
+            return self._applied(reviewed, WrittenChange())
 
-        result = self._write(planned)
-        if result.get("failed"):
-            return report.not_written(result, "If northbound.ovn.drift finds no difference, it was written.")
-        if "rollback" in result["outcome"]:
-            return self._rolled_back(result["outcome"])
-        return self._applied(planned, result["outcome"])
+        try:
+            outcome = self._write(reviewed)
+        except StepFailed as e:
+            return report.not_written(e, "If northbound.ovn.drift finds no difference, it was written.")
+        if outcome.rollback:
+            return self._rolled_back(outcome, outcome.rollback)
+        return self._applied(reviewed, outcome)
 
-    def _options(self) -> Result:
-        settings = self._settings
-        options = {
-            "prune_limit": settings.prune_limit,
-            "only_own": settings.only_own,
-            "repository": settings.repository,
-            "comment": settings.comment,
-            "backup": True,
-            "protect_running": settings.protect_running,
-            "allow_interruptions": names_in(settings.allow_interruptions),
-        }
-        if settings.expectations:
-            options["test"] = {**self._site.defaults["reachability"], "expectations": settings.expectations}
+    def _options(self) -> dict[str, Any]:
+        variables = self._variables
+        options = {**self._site.change_options(), "prune_limit": variables.prune_limit, "backup": True}
+        options["comment"] = variables.comment or self._site.run.revision
+        if variables.expectations:
+            options["test"] = {
+                "answer_by": variables.answer_by,
+                **self._site.test_connection,
+                "timeout": variables.timeout,
+                "expectations": variables.expectations,
+            }
         return options
 
-    def _review(self) -> Result:
-        digest = ",".join(names_in(self._settings.digest))
-        planned = self._site.plan(
-            "review", self._settings.diff, digest=digest, wait=self._settings.wait, **self._options()
-        )
+    def _review(self) -> ReviewedChange:
+        variables = self._variables
+        planned = self._site.plan("review", variables.diff, wait=variables.wait, **self._options())
         for warning in report.abandoned_owners(self._site.run, planned):
             self._site.host.add_warning(warning, in_answer=True)
         report.check_plans(planned, "ovn_apply_digest")
-        planned["notes"] = self._check_history(planned)
+        notes = self._check_history(planned)
 
-        reason = self._reason(planned)
-        if reason and report.changing(planned):
+        reason = self._unmet_expectations(planned.test) or planned.test_error
+        if reason and planned.changing:
             raise StepFailed([f"The test in the sandbox failed: {reason}"])
-        if reason and self._settings.is_scratch_site:
+        if reason and variables.is_scratch_site:
             raise StepFailed([f"The test on the scratch site failed: {reason}"])
         if reason:
-            next_step = explain_lines(self.failures, self._settings.expectations)
+            next_step = explain_lines(self.failures, variables.expectations)
             raise StepFailed([f"The test on the site failed: {reason}", *next_step])
-        check_interruptions(planned, self._settings.protect_running, self._settings.allow_interruptions)
-        staged = [plan["owner"] for plan in planned["plans"] if plan["is_staged"]]
-        return {**planned, "new_sources": self._checkout.sources(staged)}
+        check_interruptions(planned, variables)
+        sources = self._checkout.sources([plan.owner for plan in planned.staged])
+        return ReviewedChange(planned, sources, notes)
 
-    def _check_history(self, planned: Result) -> list[str]:
+    def _check_history(self, planned: SitePlan) -> list[str]:
         """Warn about the changes of others that the run reverts, or refuse. Return the lines about what is unknown."""
         reverts, notes = self._checkout.reverts(planned)
-        is_guarded = boolean(self._settings.refuse_stale)
-        allowed = names_in(self._settings.allow_reverts)
-        if is_guarded and not all(revert.is_among(allowed) for revert in reverts):
+        is_guarded = self._variables.refuse_stale
+        if is_guarded and not all(revert.is_among(self._variables.allow_reverts) for revert in reverts):
             commits = ",".join(dict.fromkeys(revert.commit for revert in reverts))
             lines = [*report.change_lines(planned, has_diff=False), *(revert.warning.text for revert in reverts)]
             raise StepFailed([*lines, f"To revert that change on purpose, add: -e ovn_allow_reverts={commits}"])
         for warning in [*(revert.warning for revert in reverts), *self._checkout.repetitions(planned)]:
             self._site.host.add_warning(warning, in_answer=True)
-        if is_guarded and report.changing(planned) and not self._checkout.has_history:
-            return notes or ["Git does not track the documents, so it is unknown whether they are up to date."]
         return notes
 
-    def _reason(self, outcome: Result) -> str:
-        """Return why the wait or the test of a step has failed; empty if it has not."""
-        self.failures = outcome.get("test", {}).get("failures", [])
-        if self.failures:
-            return "\n".join(unmet_lines(outcome["test"], len(self._settings.expectations)))
-        if outcome.get("unbound"):
-            ports = [f"{port['logical_port']}: {' '.join(port['reasons'])}" for port in outcome["unbound"]]
-            return "\n".join(["ports that the expectations need are no longer bound to a chassis", *first(ports)])
-        return str(outcome.get("error", ""))
+    def _unmet_expectations(self, test: Optional[ExpectationResults]) -> str:
+        """Return why a test has failed; empty if it has not."""
+        if test is None or not test.failures:
+            return ""
+        self.failures = test.failures
+        return "\n".join(unmet_lines(test, len(self._variables.expectations)))
 
-    def _write(self, planned: Result) -> Result:
-        changing = report.changing(planned)
-        options = {**self._options(), "sources": planned["new_sources"]}
-        if not changing:
+    def _write(self, reviewed: ReviewedChange) -> WrittenChange:
+        planned = reviewed.planned
+        options = {**self._options(), "sources": to_data(reviewed.sources)}
+        if not planned.changing:
             return self._site.write(planned, **options)
 
         # The log of an interrupted run must show that it has begun to write.
-        self._site.host.say(f"Writing the change of {', '.join(changing)}.")
-        allowed = names_in(self._settings.allow_interruptions)
-        confirmed = {entry.port for entry in interruptions_in(planned) if entry.is_among(allowed)}
-        test = planned.get("test", {})
-        options["ports"] = [port for port in test.get("ports", ()) if port not in confirmed]
-        options["unaffected"] = test.get("unaffected", [])
-        return self._site.write(planned, wait=self._settings.wait, **options)
+        self._site.host.say(f"Writing the change of {', '.join(planned.changing)}.")
+        allowed = self._variables.allow_interruptions
+        confirmed = {entry.port for entry in planned.interruptions if entry.is_among(allowed)}
+        options["ports"] = [port for port in planned.tested_ports if port not in confirmed]
+        if planned.test:
+            options["unaffected"] = planned.test.unaffected
+        return self._site.write(planned, wait=self._variables.wait, **options)
 
-    def _notes(self, planned: Result, outcome: Result) -> list[str]:
+    def _notes(self, reviewed: ReviewedChange, outcome: WrittenChange) -> list[str]:
         """Return what the answer of a successful run says beside the change."""
-        run = self._site.run
-        notes = report.skipped_lines(run, planned)
-        unchanged = [plan["owner"] for plan in planned["plans"] if plan["is_staged"] and not plan["changed"]]
-        if joining := [owner for owner in unchanged if planned["repositories"].get(owner) != planned["repository"]]:
+        planned = reviewed.planned
+        notes = report.skipped_lines(self._site, planned)
+        unchanged = [plan.owner for plan in planned.staged if not plan.changed]
+        if joining := [owner for owner in unchanged if planned.repositories.get(owner) != planned.repository]:
             notes.append(f"Already up to date, and from now on managed by this repository: {', '.join(joining)}")
-        test = outcome.get("test") or planned.get("test")
-        notes += [*report.unresponsive_lines(outcome), *tested_lines(test, len(self._settings.expectations))]
-        if outcome.get("detached"):
-            notes.append(f"The tests assumed that these ports will be attached: {few(outcome['detached'])}")
-        return [*notes, *planned["notes"], *interruption_lines(interruptions_in(planned))]
+        notes += report.unresponsive_lines(outcome)
+        notes += tested_lines(outcome.test or planned.test, len(self._variables.expectations))
+        if outcome.detached:
+            notes.append(f"The tests assumed that these ports will be attached: {few(outcome.detached)}")
+        return [*notes, *reviewed.notes, *interruption_lines(planned.interruptions)]
 
-    def _checked(self, planned: Result) -> RunAnswer:
+    def _checked(self, reviewed: ReviewedChange) -> RunAnswer:
+        planned = reviewed.planned
         digest = report.digest_of(planned)
-        details = report.change_lines(planned, self._settings.diff)
-        ending = [*self._notes(planned, {}), f"To apply this change and no other, add: -e ovn_apply_digest={digest}"]
+        details = report.change_lines(planned, self._variables.diff)
+        ending = self._notes(reviewed, WrittenChange())
+        ending.append(f"To apply this change and no other, add: -e ovn_apply_digest={digest}")
         lines = arranged("The documents can be applied. Nothing was changed.", details, ending)
-        return RunAnswer(lines, changed=bool(report.changing(planned)), artifacts={"ovn_apply_digest": digest})
+        return RunAnswer(lines, changed=bool(planned.changing), artifacts={"ovn_apply_digest": digest})
 
-    def _applied(self, planned: Result, outcome: Result) -> RunAnswer:
+    def _applied(self, reviewed: ReviewedChange, outcome: WrittenChange) -> RunAnswer:
         """Return the answer after a success. The written changes have the digests of the planned ones."""
-        notes = self._notes(planned, outcome)
-        owners = report.changing(planned)
+        notes = self._notes(reviewed, outcome)
+        owners = reviewed.planned.changing
         if not owners:
             return RunAnswer(["The Northbound matches the documents: no change.", *notes])
 
-        details = report.change_lines(planned, self._settings.diff)
-        if not self._settings.is_scratch_site:
+        details = report.change_lines(reviewed.planned, self._variables.diff)
+        if not self._variables.is_scratch_site:
             notes.append(f"To review a rollback, run: {report.undo_review_command(owners)}")
         return RunAnswer(arranged(f"Applied the change of {', '.join(owners)}.", details, notes), changed=True)
 
-    def _rolled_back(self, outcome: Result) -> RunAnswer:
-        for later in outcome["rollback"]["overtaken"]:
-            self._site.host.show(later["diff"])
+    def _rolled_back(self, outcome: WrittenChange, rollback: Rollback) -> RunAnswer:
+        for diff in rollback.overtaken.values():
+            self._site.host.show(diff)
 
-        step = "The test on the site" if outcome["confirmed"] else f"The change of {', '.join(outcome['backups'])}"
-        lines = f"{step} failed: {self._reason(outcome)}".splitlines()
-        lines += [*report.unresponsive_lines(outcome), *rollback_lines(outcome["backups"], outcome["rollback"])]
+        step = "The test on the site" if outcome.is_confirmed else f"The change of {', '.join(outcome.backups)}"
+        reason = self._unmet_expectations(outcome.test) or _unbound_ports(outcome) or outcome.error
+        lines = f"{step} failed: {reason}".splitlines()
+        lines += [*report.unresponsive_lines(outcome), *rollback_lines(outcome.backups, rollback)]
         return RunAnswer(lines, report.FAILED, changed=True)
+
+
+def _unbound_ports(outcome: WrittenChange) -> str:
+    if not outcome.unbound:
+        return ""
+    ports = [f"{port}: {' '.join(reasons)}" for port, reasons in outcome.unbound.items()]
+    return "\n".join(["ports that the expectations need are no longer bound to a chassis", *first(ports)])

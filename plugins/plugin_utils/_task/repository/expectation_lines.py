@@ -5,13 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import Optional
+from collections.abc import Mapping, Sequence
+from typing import Any, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few_lines
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import (
+    ExpectationResults,
+    FailedCheck,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command
-
-from .site import Result
 
 _MOST_FAILURES = 5
 
@@ -21,43 +23,43 @@ def first(failures: Sequence[str]) -> list[str]:
     return few_lines(failures, _MOST_FAILURES)
 
 
-def tested_lines(result: Optional[Result], expectations: int) -> list[str]:
+def tested_lines(result: Optional[ExpectationResults], expectations: int) -> list[str]:
     """Return what a test that has passed rests on."""
     if result is None:
         return ["Nothing was tested: ovn_expectations is empty."]
-    has_packets = result["answered_by"] == "packets" and not result["simulated_because"]
-    if has_packets and (simulated := len(result["unaffected"])):
+    has_packets = result.answered_by == "packets" and not result.simulated_because
+    if has_packets and (simulated := len(result.unaffected)):
         return [
             f"Expectations met: {expectations - simulated} with real packets in the sandbox, "
             f"and {simulated} in a simulation, since the change does not concern their networks."
         ]
     if has_packets:
         return [f"Expectations met: {expectations}, with real packets in the sandbox."]
-    if not result["simulated_because"]:
+    if not result.simulated_because:
         return [f"Expectations met: {expectations}, in a simulation."]
     return [
         f"Expectations met: {expectations}, in a simulation, which does not detect lost replies.",
-        f"Why not with real packets: {result['simulated_because']}",
+        f"Why not with real packets: {result.simulated_because}",
     ]
 
 
-def unmet_lines(result: Result, expectations: int) -> list[str]:
+def unmet_lines(result: ExpectationResults, expectations: int) -> list[str]:
     """Return one line for each expectation that is not met, with its first packet."""
-    by_expectation: dict[int, list[Result]] = {}
-    for failure in result["failures"]:
-        by_expectation.setdefault(failure["expectation"], []).append(failure)
+    by_expectation: dict[int, list[FailedCheck]] = {}
+    for failure in result.failures:
+        by_expectation.setdefault(failure.expectation, []).append(failure)
     lines = []
     for failure, *others in by_expectation.values():
-        line = " ".join(f"{failure['name']}: {failure['summary']}".splitlines())
+        line = " ".join(failure.text.splitlines())
         if others:
             line += f" ({len(others) + 1} connections fail; -v lists them)"
         lines.append(line)
     return [f"{len(by_expectation)} of {expectations} expectations were not met.", *first(lines)]
 
 
-def explain_lines(failures: Sequence[Result], expectations: Sequence[Result]) -> list[str]:
+def explain_lines(failures: Sequence[FailedCheck], expectations: Sequence[Mapping[str, Any]]) -> list[str]:
     """Return the command that examines a failed connection on the site."""
     from ansible_collections.northbound.ovn.plugins.module_utils._verify.trace.report import next_step
 
-    from_own_address = [failure for failure in failures if not expectations[failure["expectation"]].get("source")]
+    from_own_address = [failure.result for failure in failures if not expectations[failure.expectation].get("source")]
     return next_step(from_own_address, playbook_command("explain"))

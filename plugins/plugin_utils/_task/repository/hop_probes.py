@@ -11,9 +11,10 @@ from typing import Any, NamedTuple
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import HopQuery, HopReply
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import NextHop
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_names
 
-from .site import Result
+from .site import ModuleResult
 
 _IF_SILENT = "check the address and the VLAN, unless that router does not exist yet"
 
@@ -27,32 +28,32 @@ class HopVerdicts(NamedTuple):
 
 
 def probes(
-    hops: Sequence[Result], hosts: Sequence[str], hostvars: Mapping[str, Any], is_check: bool
-) -> Iterator[Result]:
+    hops: Sequence[NextHop], hosts: Sequence[str], hostvars: Mapping[str, Any], is_check: bool
+) -> Iterator[dict[str, Any]]:
     """Return each of the hosts that is to be asked, with its queries."""
     if not hops:
         return
     for host, chassis in zip(hosts, chassis_names(hosts, hostvars)):
         queries = {}
         for hop in hops:
-            if chassis in hop["chassis"]:
+            if chassis in hop.chassis:
                 queries.update({query.key: query._asdict() for query in _queries(hop, is_check)})
         if queries:
             yield {"host": host, "queries": list(queries.values())}
 
 
-def _queries(hop: Result, is_check: bool) -> list[HopQuery]:
+def _queries(hop: NextHop, is_check: bool) -> list[HopQuery]:
     """A check must not teach the neighbors an address that the router does not have yet."""
-    new = HopQuery(**hop["new"])
-    if hop["old"] is None:
+    new = hop.new
+    if hop.old is None:
         return [HopQuery(new.network, new.vlan, new.address)]
-    old = HopQuery(**hop["old"])
+    old = hop.old
     if is_check and (old.network, old.vlan, old.router_ip) != (new.network, new.vlan, new.router_ip):
         return [old, HopQuery(new.network, new.vlan, new.address)]
     return [old, new]
 
 
-def judge_next_hops(hops: Sequence[Result], results: Sequence[Result]) -> HopVerdicts:
+def judge_next_hops(hops: Sequence[NextHop], results: Sequence[ModuleResult]) -> HopVerdicts:
     """An uplink would go dead if its old next hop answers, and its new one ignores the same requests.
 
     :param results: those of the `internal_host_info` module on the chassis.
@@ -61,16 +62,16 @@ def judge_next_hops(hops: Sequence[Result], results: Sequence[Result]) -> HopVer
     answering = []
     untested = []
     for hop in hops:
-        owner = hop["owner"]
-        new = _described(hop["new"])
-        replies = _replies(hop["new"], results)
-        old_answers = [reply for reply in _replies(hop["old"], results) if reply.macs] if hop["old"] else []
+        owner = hop.owner
+        new = _described(hop.new)
+        replies = _replies(hop.new, results)
+        old_answers = [reply for reply in _replies(hop.old, results) if reply.macs] if hop.old else []
         if any(reply.macs for reply in replies):
             answering.append(f"{new} for {owner}")
-        elif not hop["is_unmapped"] and not _is_silent(replies, old_answers):
+        elif not hop.is_unmapped and not _is_silent(replies, old_answers):
             untested.append(hop)
-        elif old_answers and hop["is_uplink"]:
-            verdicts.dead.append(f"{owner}: the next hop {new} does not answer, but {_described(hop['old'])} does.")
+        elif hop.old and old_answers and hop.is_uplink:
+            verdicts.dead.append(f"{owner}: the next hop {new} does not answer, but {_described(hop.old)} does.")
         else:
             verdicts.warnings.append(
                 Diagnostic("next_hop_silent", owner, f"the next hop {new} does not answer", _IF_SILENT)
@@ -81,9 +82,9 @@ def judge_next_hops(hops: Sequence[Result], results: Sequence[Result]) -> HopVer
     return verdicts
 
 
-def untested_lines(hops: Sequence[Result]) -> list[str]:
+def untested_lines(hops: Sequence[NextHop]) -> list[str]:
     """Name the next hops about which a run knows nothing."""
-    names = [f"{_described(hop['new'])} for {hop['owner']}" for hop in hops]
+    names = [f"{_described(hop.new)} for {hop.owner}" for hop in hops]
     return [f"Not tested in this run: the next hop {few(names)}."] if names else []
 
 
@@ -97,8 +98,8 @@ def _is_silent(replies: Sequence[HopReply], old_answers: Sequence[HopReply]) -> 
     return False
 
 
-def _replies(query: Result, results: Sequence[Result]) -> list[HopReply]:
-    key = HopQuery(**query).key
+def _replies(query: HopQuery, results: Sequence[ModuleResult]) -> list[HopReply]:
+    key = query.key
     found = []
     for result in results:
         replies = result.get("observed", {}).get("uplinks", {}).get("replies", {})
@@ -107,6 +108,5 @@ def _replies(query: Result, results: Sequence[Result]) -> list[HopReply]:
     return found
 
 
-def _described(query: Result) -> str:
-    hop = HopQuery(**query)
+def _described(hop: HopQuery) -> str:
     return f"{hop.address} in VLAN {hop.vlan} of {hop.network}" if hop.vlan else f"{hop.address} in {hop.network}"

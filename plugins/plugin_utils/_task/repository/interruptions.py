@@ -6,35 +6,28 @@
 from __future__ import annotations
 
 import shlex
-from typing import Any
 
-from ansible.module_utils.parsing.convert_bool import boolean
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
-    Interruption,
     confirmation,
     interruption_lines,
 )
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import SitePlan
 
 from .report import change_lines
-from .settings import names_in
-from .site import Result, StepFailed
+from .site import StepFailed
+from .variables import Variables
 
 _UNBINDING = ("port", "chassis")
 
 
-def interruptions_in(planned: Result) -> list[Interruption]:
-    """Return the interruptions of all owners."""
-    return [Interruption(**entry) for plan in planned["plans"] for entry in plan.get("interruptions", ())]
-
-
-def check_interruptions(planned: Result, protect_running: Any, allowed: Any) -> None:
+def check_interruptions(planned: SitePlan, variables: Variables) -> None:
     """Fail if the run has not confirmed an interruption that is guarded, or that detaches a tested workload."""
-    interruptions = interruptions_in(planned)
-    unconfirmed = [entry for entry in interruptions if not entry.is_among(names_in(allowed))]
-    needed = planned.get("test", {}).get("ports", ())
+    interruptions = planned.interruptions
+    unconfirmed = [entry for entry in interruptions if not entry.is_among(variables.allow_interruptions)]
+    needed = planned.tested_ports
     detached = [entry.workload for entry in unconfirmed if entry.code in _UNBINDING and entry.port in needed]
-    if not detached and not (unconfirmed and boolean(protect_running)):
+    if not detached and not (unconfirmed and variables.protect_running):
         return
 
     lines = [*change_lines(planned, has_diff=False), *interruption_lines(interruptions)]

@@ -6,19 +6,24 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import (
+    Counts,
+    OwnerPlan,
+    SitePlan,
+    WrittenChange,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import (
     MOST_DETAILS,
     arranged,
-    failure_lines,
     playbook_command,
 )
 
-from .site import Result, RunAnswer, StepFailed
+from .settings import RunSettings
+from .site import DocumentSite, OutcomeUnknown, RunAnswer, StepFailed
 
 FAILED = "The reason follows."
 _ABANDONED = Diagnostic(
@@ -31,7 +36,7 @@ _ABANDONED = Diagnostic(
 _REVIEW_AGAIN = "Review it again with --check --diff."
 
 
-def counts_text(counts: Mapping[str, Mapping[str, int]]) -> str:
+def counts_text(counts: Counts) -> str:
     """Return the numbers of created, changed and removed rows."""
     parts = []
     for verb, tables in counts.items():
@@ -41,25 +46,20 @@ def counts_text(counts: Mapping[str, Mapping[str, int]]) -> str:
     return "; ".join(parts) or "no change"
 
 
-def summary(plan: Result) -> list[str]:
+def summary(plan: OwnerPlan) -> list[str]:
     """Return the change of a network by the names in its definition, and of another document in numbers of rows."""
-    return list(plan.get("changes") or [counts_text(plan["counts"])])
+    return plan.summary or [counts_text(plan.counts)]
 
 
-def changing(planned: Result) -> list[str]:
-    """Return the owners whose rows change."""
-    return [plan["owner"] for plan in planned["plans"] if plan["changed"]]
-
-
-def change_lines(planned: Result, has_diff: bool) -> list[str]:
+def change_lines(planned: SitePlan, has_diff: bool) -> list[str]:
     """Return the lines of all changes, each after its owner."""
     lines = []
     unchanged = []
-    for plan in planned["plans"]:
-        if plan["changed"]:
-            lines += [f"{plan['owner']}: {line}" for line in summary(plan)]
+    for plan in planned.plans:
+        if plan.changed:
+            lines += [f"{plan.owner}: {line}" for line in summary(plan)]
         else:
-            unchanged.append(plan["owner"])
+            unchanged.append(plan.owner)
 
     if has_diff and len(lines) > MOST_DETAILS:
         return ["The diff above shows the change."]
@@ -68,23 +68,23 @@ def change_lines(planned: Result, has_diff: bool) -> list[str]:
     return lines
 
 
-def digest_of(planned: Result) -> str:
+def digest_of(planned: SitePlan) -> str:
     """Return the digest of a run. Without a change, it is one that approves nothing."""
-    digests = [plan["digest"] for plan in planned["plans"] if plan["changed"]]
-    return ",".join(digests or [planned["plans"][0]["digest"]])
+    digests = [plan.digest for plan in planned.plans if plan.changed]
+    return ",".join(digests or [planned.plans[0].digest])
 
 
-def check_plans(planned: Result, variable: str) -> None:
+def check_plans(planned: SitePlan, variable: str) -> None:
     """Fail if a document cannot be applied, or if the change does not have the digest in this variable."""
-    if planned["errors"]:
-        raise StepFailed([f"{error['owner']}: {error['message']}" for error in planned["errors"]])
-    if planned["unreviewed"]:
+    if planned.errors:
+        raise StepFailed([f"{owner}: {message}" for owner, message in planned.errors.items()])
+    if planned.unreviewed:
         problem = (
             f"the change is not the reviewed one of {variable}. "
             "A document, the Northbound or the collection has changed since the review, or the digest is incomplete."
         )
-        raise StepFailed([f"{owner}: {problem} {_REVIEW_AGAIN}" for owner in planned["unreviewed"]])
-    if planned["incomplete"]:
+        raise StepFailed([f"{owner}: {problem} {_REVIEW_AGAIN}" for owner in planned.unreviewed])
+    if planned.is_incomplete:
         raise StepFailed([f"{variable}: this run would write only a part of the reviewed change. {_REVIEW_AGAIN}"])
 
 
@@ -93,20 +93,19 @@ def refused(reasons: Sequence[str]) -> RunAnswer:
     return RunAnswer(arranged("Nothing was changed.", reasons, ["Correct this, and run the playbook again."]), FAILED)
 
 
-def not_written(result: Result, how_to_check: str) -> RunAnswer:
+def not_written(error: StepFailed, how_to_check: str) -> RunAnswer:
     """Return the answer after the `write` step has failed."""
-    code = (result.get("failure") or {}).get("code")
-    if code not in (None, "outcome_unknown"):
-        return refused(failure_lines(result))
+    if not isinstance(error, OutcomeUnknown):
+        return refused(error.lines)
     verdict = "It is unknown whether the change was written. It was written for all owners or for none."
-    return RunAnswer([verdict, *failure_lines(result), how_to_check], FAILED, changed=True)
+    return RunAnswer([verdict, *error.lines, how_to_check], FAILED, changed=True)
 
 
-def unresponsive_lines(outcome: Result) -> list[str]:
+def unresponsive_lines(outcome: WrittenChange) -> list[str]:
     """Name the chassis that the run has not waited for."""
-    if not outcome.get("unresponsive"):
+    if not outcome.unresponsive:
         return []
-    names = ", ".join(outcome["unresponsive"])
+    names = ", ".join(outcome.unresponsive)
     return [f"Chassis that were already unresponsive, and keep their old flows until they reconnect: {names}"]
 
 
@@ -115,20 +114,21 @@ def undo_review_command(owners: Sequence[str]) -> str:
     return playbook_command("undo", "-e", f"ovn_owner={shlex.quote(','.join(owners))}", "--check")
 
 
-def abandoned_owners(run: Mapping[str, Any], planned: Result) -> list[Diagnostic]:
+def abandoned_owners(run: RunSettings, planned: SitePlan) -> list[Diagnostic]:
     """Name the owners of this repository that have lost their directory."""
     absent = _without_directory(run, planned)
-    return [_ABANDONED.within(owner) for owner, name in absent.items() if name == planned["repository"]]
+    return [_ABANDONED.within(owner) for owner, name in absent.items() if name == planned.repository]
 
 
-def skipped_lines(run: Mapping[str, Any], planned: Result) -> list[str]:
+def skipped_lines(site: DocumentSite, planned: SitePlan) -> list[str]:
     """Name the directories and owners that a run ignores."""
+    run = site.run
     lines = []
-    if skipped := [owner for owner in run["existing"] if owner not in run["owners"]]:
-        variable = "ovn_owner" if run["is_partial"] else "ovn_owners"
+    if skipped := [owner for owner in run.existing if owner not in run.owners]:
+        variable = "ovn_owner" if run.is_partial else "ovn_owners"
         lines.append(f"Skipped, because {variable} does not list them: {', '.join(skipped)}")
-    if others := [owner for owner, name in _without_directory(run, planned).items() if name != planned["repository"]]:
-        if planned["has_repository_name"]:
+    if others := [owner for owner, name in _without_directory(run, planned).items() if name != planned.repository]:
+        if site.variables.repository:
             lines.append(f"Owners from other repositories, which this run ignores: {few(others)}")
         else:
             lines.append(
@@ -138,8 +138,8 @@ def skipped_lines(run: Mapping[str, Any], planned: Result) -> list[str]:
     return lines
 
 
-def _without_directory(run: Mapping[str, Any], planned: Result) -> dict[str, str]:
+def _without_directory(run: RunSettings, planned: SitePlan) -> dict[str, str]:
     """Return the repository of each owner that has no directory here. A run for selected owners ignores them."""
-    if run["is_partial"]:
+    if run.is_partial:
         return {}
-    return {owner: name for owner, name in sorted(planned["repositories"].items()) if owner not in run["existing"]}
+    return {owner: name for owner, name in sorted(planned.repositories.items()) if owner not in run.existing}

@@ -11,15 +11,24 @@ from typing import Any, NamedTuple, Protocol
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.codes import REPEAT
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.plain_data import from_data
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import (
+    Diff,
+    SitePlan,
+    WrittenChange,
+)
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import failure_lines
 
-Result = dict[str, Any]
+from .settings import RunSettings
+from .variables import Variables
+
+ModuleResult = dict[str, Any]
 
 
 class CentralHost(Protocol):
     """The host that runs the module, and the screen."""
 
-    def call(self, options: Mapping[str, Any], diff: bool) -> Result:
+    def call(self, options: Mapping[str, Any], diff: bool) -> ModuleResult:
         """Run the `internal_repository_step` module. A failure is a result too.
 
         :raises HostLost: the host is unreachable.
@@ -28,7 +37,7 @@ class CentralHost(Protocol):
     def say(self, line: str) -> None:
         """Print a line at once."""
 
-    def show(self, diff: Result) -> None:
+    def show(self, diff: Diff) -> None:
         """Print a diff."""
 
     def add_warning(self, warning: Diagnostic, in_answer: bool = False) -> None:
@@ -47,16 +56,8 @@ class StepFailed(Exception):
         self.lines = list(lines)
 
 
-def succeeded(result: Result) -> Result:
-    """Return the result of a module or plan.
-
-    :raises StepFailed: the module has failed, or the plan has refusals.
-    """
-    if result.get("failed"):
-        raise StepFailed(failure_lines(result))
-    if result.get("refusals"):
-        raise StepFailed(result["refusals"])
-    return result
+class OutcomeUnknown(StepFailed):
+    """The `write` step has failed, but it may have written the change."""
 
 
 class RunAnswer(NamedTuple):
@@ -72,46 +73,76 @@ class RunAnswer(NamedTuple):
 class DocumentSite:
     """A site, and the documents for it.
 
-    :param run: the result of `document_settings` or `undo_settings`.
     :param documents: JSON texts by owner. A module gets such a text faster than a dictionary.
-    :param defaults: the options of all calls under `topology`, and those of the tests under `reachability`.
+    :param connection: the options that all calls need to reach the databases.
+    :param test_connection: the same for the `reachability` module.
     """
 
     host: CentralHost
-    run: Mapping[str, Any]
+    variables: Variables
+    run: RunSettings
     documents: Mapping[str, str]
-    defaults: Mapping[str, Mapping[str, Any]]
+    connection: Mapping[str, Any]
+    test_connection: Mapping[str, Any]
 
-    @property
-    def owners(self) -> list[str]:
-        """The owners of this run, in their order."""
-        return list(self.run["owners"])
+    def change_options(self) -> dict[str, Any]:
+        """Return the options that the `review` and `write` steps of both apply and undo need."""
+        variables = self.variables
+        return {
+            "timeout": variables.timeout,
+            "comment": variables.comment,
+            "only_own": variables.only_own,
+            "protect_running": variables.protect_running,
+            "allow_interruptions": list(variables.allow_interruptions),
+        }
 
-    def plan(self, step: str, diff: bool, **options: Any) -> Result:
+    def find_backups(self) -> ModuleResult:
+        """Look for the backups of the owners' last changes on this host."""
+        return self._call("find_backups", self.run.owners, False, {"timeout": self.variables.timeout})
+
+    def plan(self, step: str, diff: bool, **options: Any) -> SitePlan:
         """Run a step that plans all owners, and show its diffs and warnings."""
-        planned: Result = succeeded(self._call(step, self.owners, diff, options))["outcome"]
-        for plan in planned["plans"]:
-            if diff and plan["changed"]:
-                self.host.show(plan["diff"])
-            for record in plan["advice"]:
-                self.host.add_warning(Diagnostic(**record).of_owner(plan["owner"]), in_answer=record["code"] in REPEAT)
-        for record in planned.get("side_effects", ()):
-            self.host.add_warning(Diagnostic(**record), in_answer=True)
+        digest = ",".join(self.variables.digests or ())
+        result = self._call(step, self.run.owners, diff, {"digest": digest, **options})
+        if result.get("failed"):
+            raise StepFailed(failure_lines(result))
+
+        planned = from_data(SitePlan, result["outcome"])
+        for plan in planned.plans:
+            if diff and plan.changed:
+                self.host.show(plan.diff)
+            for warning in plan.warnings:
+                self.host.add_warning(warning.of_owner(plan.owner), in_answer=warning.code in REPEAT)
+        for warning in planned.side_effects:
+            self.host.add_warning(warning, in_answer=True)
         return planned
 
-    def write(self, planned: Result, **options: Any) -> Result:
-        """Write exactly the planned changes. Return the module's result, which can be a failure."""
-        plans = [plan for plan in planned["plans"] if plan["is_staged"]]
-        options["digests"] = [plan["digest"] for plan in plans]
-        return self._call("write", [plan["owner"] for plan in plans], True, options)
+    def write(self, planned: SitePlan, **options: Any) -> WrittenChange:
+        """Write exactly the planned changes.
 
-    def _call(self, step: str, owners: list[str], diff: bool, options: Mapping[str, Any]) -> Result:
-        given = {name: value for name, value in options.items() if value not in (None, "")}
+        :raises StepFailed: nothing was written, unless it is an `OutcomeUnknown`.
+        """
+        options["digests"] = [plan.digest for plan in planned.staged]
+        result = self._call("write", [plan.owner for plan in planned.staged], True, options)
+        if not result.get("failed"):
+            return from_data(WrittenChange, result["outcome"])
+        failure = result.get("failure") or {}
+        if failure.get("code") in (None, "outcome_unknown"):
+            raise OutcomeUnknown(failure_lines(result))
+        raise StepFailed(failure_lines(result))
+
+    def _call(self, step: str, owners: list[str], diff: bool, options: Mapping[str, Any]) -> ModuleResult:
         of_run = {
             "step": step,
             "owners": owners,
             "documents": {owner: text for owner, text in self.documents.items() if owner in owners},
-            "directories": self.run.get("existing", []),
-            "user": self.run["user"],
+            "directories": self.run.existing,
+            "user": self.run.user,
+            "repository": self.variables.repository,
+            "site": self.variables.site,
+            "backup_dir": self.variables.backup_dir,
+            "managed_elsewhere": list(self.variables.managed_elsewhere),
+            **options,
         }
-        return self.host.call({**self.defaults["topology"], **of_run, **given}, diff)
+        given = {name: value for name, value in of_run.items() if value != ""}
+        return self.host.call({"timeout": self.variables.timeout, **self.connection, **given}, diff)

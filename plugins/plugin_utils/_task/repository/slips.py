@@ -14,23 +14,7 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.inventory import known_variables
 
-from .settings import names_in
-
-_SHARED = ("ovn_owner", "ovn_documents_site", "ovn_protect_running", "ovn_production")
-_TEMPLATES = "ovn_documents_refuse_templates"
-GUARDS = {
-    "apply": (
-        *_SHARED,
-        _TEMPLATES,
-        "ovn_apply_digest",
-        "ovn_apply_prune_limit",
-        "ovn_apply_only_own",
-        "ovn_apply_refuse_stale",
-        "ovn_expectations",
-    ),
-    "drift": (*_SHARED, _TEMPLATES),
-    "undo": (*_SHARED, "ovn_undo_digest"),
-}
+from .variables import Empty, names_in, variables_of
 
 _DIGESTS = ("ovn_apply_digest", "ovn_undo_digest")
 _PREFIX = re.compile(r"^ovn_(apply_|drift_|undo_|documents?_)?")
@@ -43,13 +27,16 @@ def near_misses(playbook: str, variables: Mapping[str, Any]) -> dict[str, Diagno
 
     :param variables: all variables of the host, before templating.
     """
+    guards = [variable.name for variable in variables_of(playbook).values() if variable.empty is not Empty.UNSET]
     known = known_variables()
     # A workflow passes the digests of all its jobs to each later one.
-    if "awx_job_id" not in variables and variables.keys().isdisjoint(set(_DIGESTS).intersection(GUARDS[playbook])):
+    if "awx_job_id" not in variables and variables.keys().isdisjoint(set(_DIGESTS).intersection(guards)):
         known -= set(_DIGESTS)
 
-    warnings = {}
-    for name, guard in product(sorted(variables.keys() - known), GUARDS[playbook]):
+    warnings: dict[str, Diagnostic] = {}
+    for name, guard in product(sorted(variables.keys() - known), guards):
+        if name in warnings:
+            continue
         if _resembles(name, guard) and name not in str(variables.get(guard)):  # the guard's template can use it
             warnings[name] = Diagnostic(
                 "unknown_variable", name, "this playbook does not read this variable", f"did you mean {guard}?"
@@ -73,7 +60,7 @@ def _ratio(first: str, second: str) -> float:
 def hidden_approval(playbook: str, variables: Mapping[str, Any]) -> list[str]:
     """Reject an empty digest in an AWX workflow, where it overrides the digest that the check job has published."""
     name = f"ovn_{playbook}_digest"
-    if "awx_workflow_job_id" not in variables or name not in variables or names_in(variables[name] or ""):
+    if "awx_workflow_job_id" not in variables or name not in variables or names_in(variables[name]):
         return []
     problem = "is defined but empty in a workflow, so the approval would guard nothing"
     return [f"{name}: {problem}; remove it from the survey and the variables of the workflow"]

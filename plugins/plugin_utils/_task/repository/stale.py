@@ -5,18 +5,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.journal import time_of
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.source import Source
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import SitePlan
 
 from .checkout import OwnerHistory, Seen
-from .report import changing
-from .site import Result
+from .settings import RunSettings
 
 _SHORT = 12  # digits of a commit
 
@@ -45,23 +45,20 @@ class Revert(NamedTuple):
 
 
 class Checkout:
-    """The directories of a run.
+    """The directories of a run."""
 
-    :param run: the result of `document_settings`.
-    """
+    def __init__(self, run: RunSettings) -> None:
+        self._head = run.head
+        self._revision = run.revision
+        self._directories = run.directories
 
-    def __init__(self, run: Mapping[str, Any]) -> None:
-        self._head = run.get("head", "")
-        self._revision = run.get("revision", "")
-        self._directories = dict(zip(run["owners"], run.get("directories", ())))
-
-    def sources(self, owners: Collection[str]) -> dict[str, Result]:
+    def sources(self, owners: Collection[str]) -> dict[str, Source]:
         """Return the version of each owner's directory, as far as it is known."""
         if self._head:
-            return {owner: self._history(owner).source()._asdict() for owner in owners}
-        return {owner: Source(self._revision)._asdict() for owner in owners if self._revision}
+            return {owner: self._history(owner).source() for owner in owners}
+        return {owner: Source(self._revision) for owner in owners if self._revision}
 
-    def reverts(self, planned: Result) -> tuple[list[Revert], list[str]]:
+    def reverts(self, planned: SitePlan) -> tuple[list[Revert], list[str]]:
         """Return the changes that a plan reverts, and the lines about those of which this is unknown."""
         reverts = []
         unknown = []
@@ -75,11 +72,10 @@ class Checkout:
             return reverts, [f"The Git history here cannot show whether the documents contain {few(unknown)}."]
         return reverts, []
 
-    def repetitions(self, planned: Result) -> Iterator[Diagnostic]:
+    def repetitions(self, planned: SitePlan) -> Iterator[Diagnostic]:
         """Warn about the documents that are still those of a change which was rolled back."""
-        for owner, fields in planned["undone_sources"].items():
-            undone = Source.parse(fields)
-            if undone and self._head and self._history(owner).is_at(undone):
+        for owner, undone in planned.undone_sources.items():
+            if self._head and self._history(owner).is_at(undone):
                 problem = f"this run repeats the change that {undone.user} rolled back at {time_of(undone.change)}"
                 yield Diagnostic("undone_change_repeated", owner, problem, "unless that is intended, revert its commit")
 
@@ -88,10 +84,10 @@ class Checkout:
         """Whether Git tracks the directories."""
         return bool(self._head)
 
-    def _last_sources(self, planned: Result) -> Iterator[tuple[str, Source]]:
-        for owner in changing(planned):
-            source = Source.parse(planned["sources"].get(owner, {}))
-            if source and planned["repositories"].get(owner) in (None, planned["repository"]):
+    def _last_sources(self, planned: SitePlan) -> Iterator[tuple[str, Source]]:
+        for owner in planned.changing:
+            source = planned.sources.get(owner)
+            if source and planned.repositories.get(owner) in (None, planned.repository):
                 yield owner, source
 
     def _has_seen(self, owner: str, source: Source) -> Seen:

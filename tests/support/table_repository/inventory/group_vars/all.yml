@@ -10,7 +10,7 @@ ovn_owners: [provider, shop]
 ovn_apply_prune_limit: 20%
 
 # A run fails if a document would change the rows of another owner, or add a rule to them.
-ovn_apply_only_own: true
+ovn_documents_refuse_templates: false
 
 # Each change is tested in a copy of the network first, and then on the site.
 ovn_expectations:
