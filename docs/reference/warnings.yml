@@ -46,7 +46,7 @@
       meaning: A new name has surrounding spaces, is a number that YAML may have converted, or has a form that matches do not accept.
     name_or_vip_taken:
       level: stop
-      meaning: Two rows of one switch or router have the same DNS name or virtual address, with different targets.
+      meaning: Two rows of one switch or router, or a workload and a load balancer, have the same DNS name or virtual address, with different targets.
     named_row_missing:
       level: inform
       meaning: A value names a row or a template variable that does not exist.
@@ -260,14 +260,8 @@
     addresses_not_routed_by_host:
       level: inform
       meaning: A host with a routed uplink does not route some of the network's addresses.
-    dhcp_server_filtered:
-      level: inform
-      meaning: The security groups of a DHCP server may block its leases.
-    dns_name_taken:
-      level: inform
-      meaning: A load balancer has the name of a workload.
     dns_reply_too_large:
-      level: inform
+      level: stop
       meaning: A DNS reply does not fit into the MTU.
     dns_server_blocked:
       level: inform
@@ -293,12 +287,9 @@
     uplink_crowded:
       level: inform
       meaning: An uplink has nearly more routers than OVN can serve. The `health` playbook reports this too.
-    gateway_lacks_physical_network:
-      level: inform
-      meaning: A gateway chassis lacks the physical network of its uplink.
     gateways_fail_together:
       level: inform
-      meaning: With only two chassis, an uplink stops if either one fails.
+      meaning: A router has two gateway chassis and no third chassis, so its uplink stops if either one fails.
     groups_allow_nothing:
       level: inform
       meaning: The security groups of a workload only drop or reject.
@@ -323,19 +314,19 @@
       meaning: Subnets of several networks are in one VLAN.
     physical_network_unmapped:
       level: inform
-      meaning: No chassis has a physical network.
+      meaning: No chassis has a physical network, or a gateway chassis lacks that of its uplink.
     raw_route_open:
-      level: inform
+      level: stop
       meaning: A route in `document` opens a prefix to the physical network.
     rule_misses_alias:
       level: inform
-      meaning: A rule covers a workload's own address, but not its floating IP or shared address.
+      meaning: A rule covers a workload's own address, but not its floating IP, a shared address, or an address that its guest chooses.
     rule_misses_ip_version:
       level: inform
       meaning: A rule names the addresses of only one IP version.
     rule_misses_unknown_addresses:
-      level: inform
-      meaning: A rule names a guest that can use addresses which OVN does not know.
+      level: stop
+      meaning: A deny rule, or the `except` of an allow rule, names a guest that can use addresses which OVN does not know.
     rule_names_load_balancer_as_source:
       level: inform
       meaning: An ingress rule names a load balancer, which is never the source.
@@ -353,19 +344,16 @@
       meaning: "`unmatched` is set, but no workload has a security group."
 - title: Peers
   codes:
-    peer_cidr_has_dns_server:
-      level: inform
-      meaning: A peer's `cidr` contains a DNS server that the peer does not have.
     peer_cidr_too_wide:
       level: inform
-      meaning: A peer's `cidr` covers public addresses that the link does not carry.
+      meaning: A peer's `cidr` covers public addresses or a DNS server that the link does not carry.
     peer_group_missing:
       level: inform
       meaning: A rule names a security group that the peer does not have.
       repeat: true
     peer_link_carries_nothing:
       level: inform
-      meaning: The two sides of a link have no subnet in common.
+      meaning: A link cannot carry subnets, because the other side does not accept them or has the same addresses.
     peer_load_balancer_missing:
       level: inform
       meaning: One side wants a load balancer that the other does not offer.
@@ -381,9 +369,6 @@
     peer_reaches_less_than_internet:
       level: inform
       meaning: A peer cannot reach something that the internet can.
-    peer_subnets_overlap:
-      level: inform
-      meaning: Both networks have the same addresses.
 - title: Tests and queries
   codes:
     archive_outdated:

@@ -198,7 +198,8 @@ gateway_networks:
 single_gateways:
   description:
     - Router ports that use only one gateway chassis (C(chassis)), although other gateway chassis (C(available)) connect
-      to the same physical network. O(names) does not filter this list.
+      to the same physical network. O(names) does not filter this list. It is empty in a site with only two chassis,
+      where the failure of a standby would stop the active gateway too.
     - For a network managed by M(northbound.ovn.network), apply the network definition again to add the other gateway
       chassis.
   returned: success

@@ -61,7 +61,7 @@ options:
       - "C(dns): The DNS servers for internet names. Write C([]) if the guests need none."
       - "C(address): The router's own addresses. Default: chosen from C(addresses)."
       - "C(chassis): The gateway chassis, in order of preference. Default: up to five gateway chassis on the physical
-        network or, if there are none, any chassis on it."
+        network or, if there are none, any chassis on it; only one in a site with two chassis."
       - "C(mtu): The physical network's MTU. Larger packets get an ICMP error. Default: C(1500)."
     type: dict
   subnets:
@@ -83,8 +83,8 @@ options:
       - "C(physical): The physical network that the subnet is part of."
       - "C(vlan): The VLAN in that physical network. Default: untagged."
       - "C(link_local): The link-local IPv6 addresses that port security permits. C(any) works with all guests, but lets
-        a guest claim a neighbor's address. C(eui64) permits only the address derived from the MAC address. Default:
-        C(any), or C(eui64) in a physical subnet."
+        a guest claim a neighbor's address. C(eui64) permits only the address derived from the MAC address. Neither
+        value stops a guest's router advertisements. Default: C(any), or C(eui64) in a physical subnet."
       - "C(groups): Security groups for every workload in the subnet. Write C([]) to leave workloads without their own
         groups open on purpose."
       - "C(dhcp): Whether OVN provides DHCP, DHCPv6 and router advertisements. Use a dictionary to change their

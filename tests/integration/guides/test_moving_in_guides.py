@@ -80,6 +80,29 @@ def test_rule_cannot_name_random_addresses(networks, office):
     networks.apply(office, warns="may not recognize pc")
 
 
+@pytest.mark.parametrize(
+    ("rule", "stops"),
+    [
+        ({"action": "drop", "from": {"workload": "pc"}}, True),
+        ({"except": {"workload": "pc"}}, True),
+        ({"action": "drop", "from": [{"workload": "pc"}, "2001:db8:20::/64"]}, False),
+        ({"action": "drop", "from": {"workload": "pc"}, "family": "ipv4"}, False),
+    ],
+)
+def test_random_addresses_do_not_evade_a_rule(networks, office, rule, stops):
+    office["security_groups"]["erp"].append({"direction": "ingress", "protocol": "tcp", "ports": [22], **rule})
+    networks.apply({**office, "wait": "sb"})
+    office["workloads"]["pc"]["port_security"] = ["2001:db8:20::/64", "fe80::/64"]
+    if not stops:
+        networks.apply(office)
+        return
+    networks.refused(office, "does not block all packets of pc", "[rule_misses_unknown_addresses]")
+    run_module(
+        "network", {**networks.remotes, **office, "accept_warnings": ["rule_misses_unknown_addresses"]}, warnings=True
+    )
+    assert networks.apply(office | DROP, warns="does not block all packets of pc")["changed"]
+
+
 def test_changes_are_told_in_the_words_of_the_definition(networks, office):
     assert "ACL" not in networks.apply(office)["diff"]["prepared"]
     assert networks.apply(office | DROP)["diff"]["prepared"].splitlines()[1:] == [
@@ -140,16 +163,31 @@ def test_dhcp_server_in_a_security_group(networks, office):
     broadcast = "eth.dst == ff:ff:ff:ff:ff:ff && ip.ttl == 64 && ip4.dst == 255.255.255.255"
     discover = 'inport == "erp" && eth.src == 52:54:00:00:00:40 && ip4.src == 0.0.0.0 && udp.src == 68 && udp.dst == 67'
     offer = 'inport == "dc" && eth.src == 52:54:00:00:00:02 && ip4.src == 192.0.2.2 && udp.src == 67 && udp.dst == 68'
-    requests = {"direction": "ingress", "protocol": "udp", "ports": [67]}
-    replies = {"direction": "egress", "protocol": "udp", "ports": [68]}
-    for rules, works in (
-        ([requests], False),
-        ([requests | {"from": "192.0.2.0/24"}, replies], False),
-        ([requests, replies], True),
-        ([requests, {"direction": "egress"}], True),
-    ):
-        office["security_groups"]["dhcp"] = rules
-        networks.apply({**office, **DROP, "wait": "sb"}, warns="" if works else "may block leases")
-        is_asked = 'output to "dc"' in trace(networks, f"{discover} && {broadcast}")
-        is_answered = 'output to "erp"' in trace(networks, f"{offer} && {broadcast}")
-        assert (is_asked and is_answered) == works, rules
+    office["security_groups"]["dhcp"] = []
+    networks.apply({**office, **DROP, "wait": "sb"})
+    assert 'output to "dc"' in trace(networks, f"{discover} && {broadcast}")
+    assert 'output to "erp"' in trace(networks, f"{offer} && {broadcast}")
+    from_elsewhere = discover.replace('"erp"', '"office-servers-localnet"').replace("0.0.0.0", "198.51.100.7")
+    assert 'output to "dc"' not in trace(networks, f"{from_elsewhere} && {broadcast}")
+
+    office["security_groups"]["dhcp"] = [{"direction": "ingress", "action": "drop"}, {"direction": "egress"}]
+    networks.apply({**office, **DROP, "wait": "sb"})
+    assert 'output to "dc"' not in trace(networks, f"{discover} && {broadcast}")
+
+
+def test_dhcpv6_replies_reach_only_the_guests_that_need_them(networks, office):
+    pinned = {"42": "2001:db8:20::42", "43": "2001:db8:20:0:5054:ff:fe00:43"}  # SLAAC derives the second one
+    for number, address in pinned.items():
+        office["workloads"][f"vm{number}"] = {
+            "mac": f"52:54:00:00:00:{number}",
+            "address": [f"192.0.2.{number}", address],
+            "groups": ["erp"],
+        }
+    networks.apply({**office, **DROP, "wait": "sb"})
+    for name, number in (("erp", "40"), ("vm42", "42"), ("vm43", "43")):
+        reply = (
+            'inport == "office-servers-localnet" && eth.src == 02:00:00:00:00:02 && ip.ttl == 64 && '
+            f"eth.dst == 52:54:00:00:00:{number} && ip6.src == fe80::2 && ip6.dst == fe80::5054:ff:fe00:{number} && "
+            "udp.src == 547 && udp.dst == 546"
+        )
+        assert (f'output to "{name}"' in trace(networks, reply)) == (name == "vm42")

@@ -36,7 +36,7 @@ from .allocation.foreign_rows import ForeignRows, PhysicalSwitch
 from .allocation.peer_links import Peering, read_peering
 from .allocation.subnet_identity import keep_health_check_sources, renamed_switches, with_earlier_gateways
 from .checks.addresses import hidden_routed_addresses, taken_shared_addresses
-from .checks.external_dhcp import filtered_server_warnings, unknown_address_warnings
+from .checks.external_dhcp import unknown_address_warnings
 from .checks.listeners import crowded_port_warnings, listener_warnings
 from .checks.omitted_groups import omitted_groups
 from .checks.prune_limit import prune_limit
@@ -220,12 +220,11 @@ class _Attempt:
             yield from chassis_warnings(network, site, self.chassis)
             yield from mtu_warnings(network, stored, self.chassis)
             yield from host_route_warnings(network, allocation, site, self.chassis)
-        yield from filtered_server_warnings(network)
-        yield from unknown_address_warnings(network)
+        yield from unknown_address_warnings(network, allocation, stored)
         yield from taken_shared_addresses(network, allocation)
         yield from hidden_routed_addresses(network, allocation)
-        yield from dns_name_warnings(network)
-        yield from large_reply_warnings(network, allocation, site)
+        yield from dns_name_warnings(network, stored)
+        yield from large_reply_warnings(network, stored, allocation, site)
         yield from rule_warnings(network, allocation)
         yield from flood_warnings(network)
         yield from crowded_port_warnings(network, site.release)
@@ -234,7 +233,7 @@ class _Attempt:
             from .checks.peers import confusion_warnings
 
             yield from confusion_warnings(network, site.links, site.release)
-        yield from open_route_warnings(network, stored.route_prefixes)
+        yield from open_route_warnings(network, stored)
         yield from shared_segments(network, stored, others)
         if site.physical and site.physical.switch != self.compiled.assigned.switch:
             yield from crowded_by_new_router(self.client, site.physical.switch)
@@ -293,7 +292,8 @@ class _Attempt:
             candidates = held or list(INVENTED)
         else:
             candidates = gateways_for(physical.segment.network, self.chassis)
-        return choose_gateways(self.network.name, held, candidates, others.drained())
+        site = [chassis.name for chassis in self.chassis or ()]
+        return choose_gateways(self.network.name, held, candidates, others.drained(), site)
 
     def _ownership(
         self, rows: SourcedDocument, stored: StoredNetwork, limit: Optional[str], problems: Problems

@@ -281,7 +281,10 @@ def _how_to_add_a_chassis(southbound: Client, gateways: list[Gateway], names: Co
         if single.port in ports:
             commands.append(nbctl("lrp-set-gateway-chassis", single.port, available[0], "0"))
     if not routers:
-        return "add a chassis to it, or start one that is down"
+        return (
+            "add a chassis to it, or start one that is down. In a site with two chassis, a network has a standby "
+            "only if uplink.chassis lists both"
+        )
     remedy = (
         f"{', '.join(sorted(standbys))} can be the standby of {', '.join(sorted(routers))}. "
         f"Apply each of these networks again, with its task or with: {playbook('apply').line()}"

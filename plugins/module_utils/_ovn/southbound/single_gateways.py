@@ -9,6 +9,7 @@ from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from ..._base.ovsdb.client import Client, Select
+from ..failover import stop_together
 from .gateway_networks import gateway_networks
 from .ports import DATAPATHS, datapath_of
 from .read import HA_CHASSIS, HA_GROUPS, Row, by_uuid, candidates, items, native_rows, pairs
@@ -32,7 +33,7 @@ class SingleGateway(NamedTuple):
 
 
 def single_gateways(client: Client) -> list[SingleGateway]:
-    """Return the router ports without a standby for which a chassis is available."""
+    """Return the router ports without a standby for which a chassis is available, and would be of use."""
     chassis, redirects, group_rows, member_rows = native_rows(client, _CHASSIS, _REDIRECTS, HA_GROUPS, HA_CHASSIS)
     names = {row["_uuid"]: row["name"] for row in chassis}
     members = by_uuid(member_rows)
@@ -48,14 +49,22 @@ def single_gateways(client: Client) -> list[SingleGateway]:
     networks = gateway_networks(client, ports)
     datapaths = by_uuid(native_rows(client, DATAPATHS)[0])
     gateways = [row for row in chassis if _is_gateway(row)]
+    site = [row["name"] for row in chassis if _is_local_host(row)]
     singles = []
     for port in ports:
         current = only_member[port["ha_chassis_group"]]
         available = _connected_to(networks.get(port["logical_port"], ()), gateways) - {current}
+        if stop_together({current, *available}, site):
+            continue
         if available and port["datapath"] in datapaths:
             router = datapath_of(datapaths[port["datapath"]]).name
             singles.append(SingleGateway(router, port["logical_port"].removeprefix("cr-"), current, sorted(available)))
     return sorted(singles)
+
+
+def _is_local_host(chassis: Row) -> bool:
+    config = chassis["other_config"]
+    return "true" not in (config.get("is-remote"), config.get("is-vtep"))
 
 
 def _is_gateway(chassis: Row) -> bool:

@@ -140,7 +140,7 @@ def check_gateways_have_their_networks(report: HealthReport, site: CheckedSite) 
             text = f"chassis {chassis.name} lacks the physical network {' or '.join(sorted(needed))}."
             if gateway.active:
                 report.problem(
-                    "gateway_lacks_physical_network",
+                    "physical_network_unmapped",
                     About.PORTS,
                     f"its active {text}",
                     gateway.port,
@@ -149,7 +149,7 @@ def check_gateways_have_their_networks(report: HealthReport, site: CheckedSite) 
                 )
             else:
                 report.warning(
-                    "gateway_lacks_physical_network",
+                    "physical_network_unmapped",
                     About.PORTS,
                     f"its standby {text}",
                     gateway.port,

@@ -151,6 +151,8 @@ def test_router_with_one_gateway(site: Site) -> None:
     change(site, "lrp-set-gateway-chassis edge-public gw1 5")
     assert findings(site) == []
     site.sb.ctl("set", "Chassis", "gw2", "other_config:ovn-cms-options=enable-chassis-as-gw")
+    assert findings(site) == [], "without a third chassis, the two would fail together"
+    site.sb.ctl("chassis-add", "third", "geneve", "127.0.0.3")
     assert run_module("chassis_info", {"remotes": site.sb.remotes})["single_gateways"] == [
         {"router": "edge", "port": "edge-public", "chassis": "gw1", "available": ["gw2"]}
     ]

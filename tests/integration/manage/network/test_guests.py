@@ -203,6 +203,23 @@ def test_link_local_addresses_can_be_restricted(lab: Lab) -> None:
 
 
 @pytest.mark.slow
+def test_nothing_stops_the_router_advertisements_of_a_guest(lab: Lab) -> None:
+    """The manual says so. If this fails on a new OVN release, correct the security model."""
+    subnet = {"cidr": WEB, "link_local": "eui64", "groups": ["closed"]}
+    rules = [{"direction": "ingress", "action": "drop"}, {"direction": "egress", "action": "drop"}]
+    made = lab.apply({**first_network(2, ["vm"]), "subnets": {"web": subnet}, "security_groups": {"closed": rules}})
+    neighbor = lab.boot("web-2", System("ip link set eth0 up; sleep infinity", {}), made["workloads"]["web-2"]["mac"])
+    advertise = (
+        "ip link set eth0 up; ip address add fd00:bad::1/64 dev eth0 nodad; "
+        "dnsmasq --no-daemon --port=0 --leasefile-ro --enable-ra --ra-param=eth0,4 --dhcp-range=fd00:bad::,ra-only"
+    )
+    guest = lab.boot("vm", System(advertise, {}), made["workloads"]["vm"]["mac"])
+    neighbor.until(lambda: "fd00:bad::/64" in neighbor.run("ip", "-6", "route"), "has the prefix of the guest")
+    (link_local,) = [entry["local"] for entry in guest.interface()["addr_info"] if entry["scope"] == "link"]
+    assert f"via {link_local} " in neighbor.run("ip", "-6", "route", "show", "default")
+
+
+@pytest.mark.slow
 def test_ipv6_only_guest_gets_its_domain(lab: Lab) -> None:
     """OVN's DHCPv6 would send shop.internal as one label, so router advertisements have it."""
     made = lab.apply({**first_network(1, ["vm"]), "subnets": {"web": {"cidr": WEB[1]}}})

@@ -324,10 +324,7 @@ def test_running_workload_gets_a_new_address(site: Networks) -> None:
 
 
 def test_messages_have_the_keys_of_the_network(site: Networks) -> None:
-    site.apply(
-        shop(load_balancers={"db-1": {"port": 80, "to": {"group": "db"}}}),
-        warns="load_balancers.db-1: gets no DNS name",
-    )
+    site.apply(shop())
     ctl(site.nb, ["set Logical_Switch_Port db-1 up=true"])
     site.apply(
         shop(workloads={"db-1": None}),
@@ -377,15 +374,6 @@ def test_gateways(site: Networks) -> None:
         "chassis"
     ] == [*first["b"], "gw3"]
     assert site.apply(small("z"), warns="uplink.network: no chassis")["uplink"]["chassis"] == []
-
-
-def test_two_gateways_without_a_third_chassis(site: Networks) -> None:
-    site.sb.ctl("chassis-del", "elsewhere")
-    active, standby = site.apply(small("a"), warns="are the only chassis, so the uplink stops if either of them fails")[
-        "uplink"
-    ]["chassis"]
-    for pinned in ([active, standby], [active]):
-        site.apply({**small("a"), "uplink": {**UPLINK, "chassis": pinned}})
 
 
 def test_mtu_of_the_tunnels(site: Networks) -> None:
@@ -634,16 +622,6 @@ def test_unmatched_has_rate_limits_and_leaves_nothing(site: Networks) -> None:
     assert site.nb.row("Logical_Switch", ["name", "==", "shop-web"])["copp"] == site.nb.row("Copp")["_uuid"]
     site.apply(shop())
     assert {**site.nb.canonical(), "NB_Global": None} == {**rows, "NB_Global": None}
-
-
-def test_route_of_document_is_open(site: Networks) -> None:
-    route = {"ip_prefix": "172.16.0.0/16", "nexthop": "10.1.0.9"}
-    network = shop(
-        workloads={"vpn": {"subnet": "web", "address": "10.1.0.9"}},
-        document={"logical_routers": [{"name": "shop", "static_routes": [route]}]},
-    )
-    site.apply(network, warns="use routes of the workload instead")
-    site.apply(network)
 
 
 @pytest.mark.parametrize(("router", "preference"), [(True, None), (False, "LOW")])

@@ -44,7 +44,11 @@ def test_dns_servers(site: Networks, uplink: dict[str, Any], subnet: dict[str, A
 
 @pytest.mark.parametrize(("count", "warning"), [(28, ""), (29, "cannot resolve targets.red.internal")])
 def test_size_of_dns_replies(site: Networks, count: int, warning: str) -> None:
-    site.apply(team("red", workloads={f"target-[1:{count}]": {"names": "targets"}}), warns=warning)
+    network = team("red", workloads={f"target-[1:{count}]": {"names": "targets"}})
+    if warning:
+        site.refused(network, warning)
+    else:
+        site.apply(network)
 
 
 @pytest.mark.parametrize("written", ["gw2,gw1", "gw2, gw1", ["gw2,gw1"]])

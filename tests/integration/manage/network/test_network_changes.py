@@ -157,11 +157,11 @@ EDITS: list[tuple[dict[str, Any], list[str]]] = [
         {
             "document": {
                 "logical_routers": [
-                    {"name": "shop", "static_routes": [{"ip_prefix": "172.16.0.0/16", "nexthop": "10.1.0.9"}]}
+                    {"name": "shop", "static_routes": [{"ip_prefix": "11.0.0.0/16", "nexthop": "10.1.0.9"}]}
                 ]
             }
         },
-        ["+ Logical_Router_Static_Route 172.16.0.0/16 10.1.0.9 in shop"],
+        ["+ Logical_Router_Static_Route 11.0.0.0/16 10.1.0.9 in shop"],
     ),
     (
         {

@@ -40,9 +40,10 @@ def _site(request: pytest.FixtureRequest, directory: Path, monkeypatch: pytest.M
 
 
 def create(site: Site, options: Row) -> None:
+    databases = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}
     run_module(
         "network",
-        {**options, "remotes": site.nb.remotes, "sb_remotes": site.sb.remotes, "wait": "sb"},
+        {**options, **databases, "wait": "sb", "accept_warnings": ["raw_route_open"]},
         warnings=True,
     )
 

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, Optional, Union
 
 from ...._base.addresses import SubnetRange, parse_numbers, text_of, version_of_text
 from ...._base.errors import InvalidValue
+from ...._ovn.failover import stop_together
 from ..definition.model import Balancer, DesiredNetwork, Link, Segment, Subnet
 from ..definition.raw_rows import raw_addresses
 from .address_pool import AddressPool, Need, digest
@@ -294,15 +295,22 @@ def _unused_mac(network: str, workload: str, used: Container[Optional[str]]) -> 
 
 
 def choose_gateways(
-    network: str, held: Sequence[str], candidates: Collection[str], drained: Collection[str]
+    network: str, held: Sequence[str], candidates: Collection[str], drained: Collection[str], site: Collection[str]
 ) -> list[str]:
     """Return the gateways of a router, the preferred one first.
 
     A hash spreads the networks over the chassis. Existing gateways keep their order, so that a new chassis cuts no
     connection. While one of them is drained, they all stay, even those that are restarting: another priority would end
     the drain.
+
+    :param site: all chassis. Without a third one, the failure of a standby would stop the active gateway too.
     """
     has_drained = any(chassis in drained for chassis in held)
     kept = [chassis for chassis in held if has_drained or chassis in candidates]
     new = sorted(set(candidates) - set(held), key=lambda chassis: (chassis in drained, digest(network, chassis)))
-    return [*kept, *new][:MOST_GATEWAYS] or [*held]
+    gateways = [*kept, *new][:MOST_GATEWAYS]
+    if not gateways or gateways == list(held):
+        return list(held)
+    if stop_together(gateways, site) and not has_drained:
+        return gateways[:1]
+    return gateways

@@ -24,7 +24,6 @@ from ...._ovn.network.records import BalancerRecord, PeerRecord, Topic
 from ...._ovn.network.rows import NetworkRow
 from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.tables.named import NAME_KEY
-from ..generate.external_dhcp import external_dhcp_acls
 from .causes import DENY_RULES, EXISTS, Causes, of_any, of_record, of_rule
 from .filters import FILTER_GROUPS, NAMED_ADDRESSES, causes_of_filter, causes_of_link_local_policy, causes_of_policy
 
@@ -457,10 +456,11 @@ class RowOrigins:
         return RowOrigin(of_filter, {**cells, "action": of_any(Topic.UNMATCHED, "action")})
 
     def _external_dhcp_acl(self, row: NetworkRow, switch: NetworkRow) -> Optional[RowOrigin]:
-        generated = external_dhcp_acls(switch.ids[marks.DHCP_SERVERS].split(), has_ipv6=True)
-        if row.values["match"] not in [acl["match"] for acl in generated] or row.values["action"] != "allow":
+        is_dhcp = row.values["match"].endswith(("udp.dst == 67", "udp.dst == 68", "udp.dst == 546"))
+        if not is_dhcp or row.values["action"] != "allow":
             return None
-        return RowOrigin(of_record(Topic.SUBNET, switch.ids.get(marks.SUBNET, ""), "dhcp", "cidr"), _fixed("action"))
+        causes = of_record(Topic.SUBNET, switch.ids.get(marks.SUBNET, ""), "dhcp", "cidr")
+        return RowOrigin(causes + of_any(Topic.WORKLOAD, "address", "mac", "groups", "port"), _fixed("action"))
 
     # -- rate limits ---------------------------------------------------------------------
 

@@ -7,71 +7,73 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from ...._base.addresses import text_of
+from ...._base.address_ranges import AddressRanges
 from ...._base.diagnostic import Diagnostic
 from ...._base.text import few
+from ...._ovn.network.records import OFF
 from ...._ovn.network.rule_marks import record_of
 from ...._ovn.network.rule_records import EndKind, RuleEnd
-from ...security_groups.security_groups import traffic_of
-from ..definition.model import DesiredNetwork, Workload
+from ...._ovn.network.stored import StoredNetwork
+from ..allocation.allocate import Allocation
+from ..definition.model import DesiredNetwork, Rule, Workload
+from ..generate.rule_addresses import RuleAddresses
 
 
-def filtered_server_warnings(network: DesiredNetwork) -> Iterator[Diagnostic]:
-    """Warn about a DHCP server that is a workload itself, and lacks rules. An audit does not log its broadcasts."""
-    for workload in network.workloads.values():
-        if not workload.subnet.dhcp_servers or not workload.groups:
-            continue
-        is_server = any(text_of(address) in workload.subnet.dhcp_servers for address in workload.pinned)
-        if not is_server:
-            continue
-        receives_requests = _allows_any_peer(network, workload, incoming=True, udp_port=67)
-        sends_replies = _allows_any_peer(network, workload, incoming=False, udp_port=68)
-        if not (receives_requests and sends_replies):
-            yield Diagnostic(
-                "dhcp_server_filtered",
-                workload.key,
-                f"is the DHCP server of {workload.subnet.key}, but its security groups may block leases",
-                "allow {direction: ingress, protocol: udp, ports: [67]} and {direction: egress, protocol: "
-                "udp, ports: [68]}, without from or to",
-            )
-
-
-def _allows_any_peer(network: DesiredNetwork, workload: Workload, incoming: bool, udp_port: int) -> bool:
-    """Whether a rule also covers clients that have no IPv4 address yet."""
-    for rule in network.all_rules():
-        if rule.group not in workload.groups or not rule.is_plain:
-            continue
-        traffic = traffic_of(rule.plain_part(), rule.group)
-        if traffic.peers and "0.0.0.0/0" not in traffic.peers:
-            continue
-        if traffic.incoming == incoming and 4 in traffic.versions and traffic.covers("udp", udp_port):
-            return True
-    return False
-
-
-def unknown_address_warnings(network: DesiredNetwork) -> Iterator[Diagnostic]:
-    """Warn about rules that name a guest which may choose addresses itself."""
-    choosers = list(filter(_may_choose_addresses, network.workloads.values()))
+def unknown_address_warnings(
+    network: DesiredNetwork, allocation: Allocation, stored: StoredNetwork
+) -> Iterator[Diagnostic]:
+    """Warn about rules that name a guest which may choose addresses itself. Only those that fail open stop a task."""
+    choosers = list(filter(_free_addresses, network.workloads.values()))
     if not choosers:
         return
+    addresses = RuleAddresses(network, allocation)
+    remedy = "give the guest fixed addresses, or name its subnet in the rule"
     for rule in network.all_rules():
         record = record_of(rule.group, rule.written)
-        named = [workload.name for workload in choosers if _ends_for(workload) & (record.ends | record.excepted)]
-        if named:
-            yield Diagnostic(
-                "rule_misses_unknown_addresses",
-                rule.key,
-                f"may not recognize {few(named)}, whose port_security allows addresses that OVN does not know",
-                "give the guest fixed addresses, or name its subnet in the rule",
-            )
+        closing, opening = (record.ends, record.excepted) if rule.denies else (record.excepted, record.ends)
+        closed = [workload for workload in choosers if _ends_for(workload) & closing]
+        if evading := [workload for workload in closed if _evades(workload, rule, addresses)]:
+            is_stored = rule.group in stored.groups and record in stored.groups[rule.group].rules
+            existing = is_stored and all(_was_free(workload, stored) for workload in evading)
+            problem = f"does not block all packets of {_described(evading)}"
+            yield Diagnostic("rule_misses_unknown_addresses", rule.key, problem, remedy, existing)
+        if opened := [workload for workload in choosers if _ends_for(workload) & opening]:
+            yield Diagnostic("rule_misses_alias", rule.key, f"may not recognize {_described(opened)}", remedy)
 
 
-def _may_choose_addresses(workload: Workload) -> bool:
+def _described(workloads: list[Workload]) -> str:
+    names = few([workload.name for workload in workloads])
+    return f"{names}, whose port_security allows addresses that OVN does not know"
+
+
+def _free_addresses(workload: Workload) -> AddressRanges:
+    """Return the addresses from which a guest may choose its own."""
     if not workload.subnet.dhcp_servers:
-        return False
+        return AddressRanges()
     if workload.permitted is None:
-        return True
-    return any("/" in word and not word.startswith("fe80:") for word in workload.permitted)
+        return AddressRanges.of_cidrs(workload.subnet.cidrs.values())
+    return AddressRanges.of_texts(filter(_is_range, workload.permitted))
+
+
+def _is_range(word: str) -> bool:
+    return "/" in word and not word.startswith("fe80:")
+
+
+def _evades(workload: Workload, rule: Rule, addresses: RuleAddresses) -> bool:
+    """Whether a guest can choose an address that a rule does not close."""
+    if rule.denies:
+        stays_open = addresses.possible_for(rule) - addresses.named_by(rule)
+    else:
+        stays_open = addresses.named_by(rule)
+    return bool(_free_addresses(workload) & stays_open)
+
+
+def _was_free(workload: Workload, stored: StoredNetwork) -> bool:
+    """Whether a guest could choose its addresses before the task, and already had its groups."""
+    old = stored.workloads.get(workload.name)
+    if old is None or not set(workload.groups) <= set(old.groups):
+        return False
+    return old.port_security == OFF or any(map(_is_range, old.port_security))
 
 
 def _ends_for(workload: Workload) -> set[RuleEnd]:

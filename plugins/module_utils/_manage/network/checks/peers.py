@@ -68,7 +68,7 @@ def _addresses_that_do_not_fit(network: DesiredNetwork, peer: Peer, side: PeerSi
         own += subnet.cidrs.values()
     if shared := AddressRanges.of_texts(theirs) & AddressRanges.of_cidrs(own):
         yield Diagnostic(
-            "peer_subnets_overlap",
+            "peer_link_carries_nothing",
             peer.key,
             f"both networks have {few(shared.cidrs())}, which the link cannot carry",
             "renumber one of them, or leave it out of subnets",
@@ -97,7 +97,7 @@ def _lost_dns_servers(network: DesiredNetwork, peer: Peer, carried: list[str]) -
     not_carried = behind_peer(network, peer) - AddressRanges.of_texts(carried)
     if lost := (AddressRanges.of_texts(servers) & not_carried).texts():
         yield Diagnostic(
-            "peer_cidr_has_dns_server",
+            "peer_cidr_too_wide",
             f"{peer.key}.cidr",
             f"has the DNS server {few(lost)}, so its queries go to {peer.name}, which does not list this address",
             "narrow cidr",

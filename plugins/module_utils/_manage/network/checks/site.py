@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 
 from ...._base.address_ranges import PRIVATE
-from ...._base.addresses import version_of_text
+from ...._base.addresses import subnet_of, version_of_text
 from ...._base.diagnostic import Diagnostic
 from ...._base.ovsdb.client import Client, Select
 from ...._base.text import few
@@ -23,8 +23,8 @@ from ..allocation.chassis import ChassisNetworks
 from ..definition.model import DesiredNetwork, Segment, Uplink
 from ..definition.raw_rows import raw_routes
 from ..generate.compile import SiteFacts, mtu_of
-from ..generate.destinations import inside_subnets
-from ..generate.dns import reply_sizes
+from ..generate.destinations import behind_router, inside_subnets
+from ..generate.dns import full_name, reply_sizes
 
 _UDP_HEADERS = {4: 28, 6: 48}  # bytes, with the IP header
 
@@ -70,9 +70,7 @@ def _wrong_gateways(gateways: list[str], segment: Segment, chassis: Sequence[Cha
     for name in gateways:
         if name in networks_of and segment.network not in networks_of[name]:
             problem = f'{name} does not have the physical network "{segment.network}"'
-            yield Diagnostic(
-                "gateway_lacks_physical_network", "uplink.chassis", problem, "add it to its bridge mappings"
-            )
+            yield Diagnostic("physical_network_unmapped", "uplink.chassis", problem, "add it to its bridge mappings")
         elif networks_of and name not in networks_of:
             problem = f'the Southbound has no chassis "{name}"'
             yield Diagnostic(
@@ -92,7 +90,7 @@ def _unmapped_network(key: str, segment: Segment, chassis: Sequence[ChassisNetwo
 
 
 def _no_failover(gateways: list[str], chassis: Sequence[ChassisNetworks]) -> Iterator[Diagnostic]:
-    """Warn if the two chosen gateways are the whole site. Only `health` sees where the workloads will run."""
+    """Warn if a network keeps two gateways that are the whole site. Only `health` sees where the workloads run."""
     if stop_together(gateways, [host.name for host in chassis]):
         active, standby = gateways
         yield Diagnostic(
@@ -138,22 +136,30 @@ def _missing_host_routes(
                 yield inside_host.missing_route(host.cms_options, cidr.text, routers[version], is_translated=False)
 
 
-def dns_name_warnings(network: DesiredNetwork) -> Iterator[Diagnostic]:
-    """Warn about load balancers with the name of a workload."""
-    if not network.balancers:
+def dns_name_warnings(network: DesiredNetwork, stored: StoredNetwork) -> Iterator[Diagnostic]:
+    """Warn about load balancers whose DNS name leads to a workload instead."""
+    balancers = [balancer for balancer in network.balancers if not balancer.is_forward]
+    if not balancers:
         return
-    workloads = {name.lower() for name in network.workloads}
-    for balancer in network.balancers:
-        if not balancer.is_forward and balancer.name.lower() in workloads:
+    workloads = {full_name(name, workload.subnet.domain): name for name, workload in network.workloads.items()}
+    for balancer in balancers:
+        for subnet in network.subnets.values():
+            dns_name = full_name(balancer.name, subnet.domain)
+            if dns_name not in workloads:
+                continue
             yield Diagnostic(
-                "dns_name_taken",
+                "name_or_vip_taken",
                 balancer.key,
-                "gets no DNS name, because a workload has this name",
+                f"gets no DNS name, because {dns_name} resolves to the workload {workloads[dns_name]}",
                 "rename one of them",
+                existing=balancer.name in stored.balancers and workloads[dns_name] in stored.workloads,
             )
+            break
 
 
-def large_reply_warnings(network: DesiredNetwork, allocation: Allocation, site: SiteFacts) -> Iterator[Diagnostic]:
+def large_reply_warnings(
+    network: DesiredNetwork, stored: StoredNetwork, allocation: Allocation, site: SiteFacts
+) -> Iterator[Diagnostic]:
     """Warn about names with so many addresses that a DNS reply does not fit into one packet."""
     if not network.subnets:
         return
@@ -166,20 +172,41 @@ def large_reply_warnings(network: DesiredNetwork, allocation: Allocation, site: 
             f"guests cannot resolve {few(sorted(sizes))}, because the DNS reply has up to "
             f"{max(sizes.values()):,} bytes and the MTU leaves {room:,}",
             "give the name to fewer workloads, or to a load balancer",
+            existing=_newly_given_names(network, stored).isdisjoint(sizes),
         )
 
 
-def open_route_warnings(network: DesiredNetwork, existing: Collection[str]) -> Iterator[Diagnostic]:
-    """Warn about a new route of `document` to private addresses behind a workload. The uplink does not hide them.
+def _newly_given_names(network: DesiredNetwork, stored: StoredNetwork) -> set[str]:
+    """Return the names, alone and in each domain, that a workload or load balancer did not have before."""
+    names: set[str] = set()
+    for name, workload in network.workloads.items():
+        old_workload = stored.workloads.get(name) or stored.workloads.get(workload.was or "")
+        names |= set(workload.names).difference(old_workload.names if old_workload else ())
+    for balancer in network.balancers:
+        old_balancer = stored.balancers.get(balancer.name) or stored.balancers.get(balancer.was or "")
+        names |= set(balancer.names).difference(old_balancer.names if old_balancer else ())
+    spellings = set(names)
+    for subnet in network.subnets.values():
+        spellings.update(full_name(name, subnet.domain) for name in names)
+    return spellings
 
-    :param existing: the prefixes of the routes that the network has.
-    """
-    if not network.uplink:
+
+def open_route_warnings(network: DesiredNetwork, stored: StoredNetwork) -> Iterator[Diagnostic]:
+    """Warn about a new route of `document` to private addresses behind a workload. The uplink does not hide them."""
+    if not network.uplink or not network.document:
         return
     inside = inside_subnets(network)
+    harmless = inside | behind_router(network)  # the other keys decide who reaches these addresses
+    already_open = set()
+    if stored.uplink:
+        for row in stored.rows.own("Logical_Router_Static_Route"):
+            if inside.has(row.values["nexthop"]) and stored.outside(row.values["ip_prefix"]) == "routed":
+                already_open.add(subnet_of(row.values["ip_prefix"]))
     for route in raw_routes(network.document, network.name):
         prefix = str(route.get("ip_prefix"))
-        if prefix not in existing and PRIVATE.has(prefix) and inside.has(str(route.get("nexthop"))):
+        if route.get("policy") == "src-ip" or subnet_of(prefix) in already_open or harmless.has(prefix):
+            continue
+        if PRIVATE.has(prefix) and inside.has(str(route.get("nexthop"))):
             yield Diagnostic(
                 "raw_route_open",
                 "document",

@@ -78,7 +78,8 @@ class UplinkKeys(Section):
         CHASSIS_NAMES,
         "The gateway chassis, in order of preference.",
         "[gw1, gw2]",
-        otherwise="up to five gateway chassis on the physical network or, if there are none, any chassis on it",
+        otherwise="up to five gateway chassis on the physical network or, if there are none, any chassis on it; "
+        "only one in a site with two chassis",
     )
     mtu = Key(MTU, "The physical network's MTU. Larger packets get an ICMP error.", "1400", default=ETHERNET)
 
@@ -156,7 +157,8 @@ class SubnetKeys(Section):
     link_local = Key(
         choice("any", "eui64"),
         "The link-local IPv6 addresses that port security permits. `any` works with all guests, but lets a guest claim "
-        "a neighbor's address. `eui64` permits only the address derived from the MAC address.",
+        "a neighbor's address. `eui64` permits only the address derived from the MAC address. Neither value "
+        "stops a guest's router advertisements.",
         "eui64",
         otherwise="`any`, or `eui64` in a physical subnet",
     )

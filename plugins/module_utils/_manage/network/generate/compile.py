@@ -217,7 +217,7 @@ def _add_subnet(
     switch: Row = {"name": name, "external_ids": ids, "ports": ports}
     if subnet.dhcp_servers:
         ids[marks.DHCP_SERVERS] = " ".join(subnet.dhcp_servers)
-        switch["acls"] = external_dhcp_acls(subnet.dhcp_servers, has_ipv6=6 in subnet.cidrs)
+        switch["acls"] = external_dhcp_acls(subnet, workloads)
     rows.add("logical_switches", subnet.key, switch)
 
 

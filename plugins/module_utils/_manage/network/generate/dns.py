@@ -42,6 +42,14 @@ def records(network: DesiredNetwork, allocation: Allocation) -> dict[str, str]:
     return _records(network, allocation, network.workloads.values(), balancers, (4, 6))
 
 
+def full_name(name: str, domain: str) -> str:
+    """Return the fully qualified name of a workload or load balancer, which may already end with the domain."""
+    name = name.lower()
+    if "." in name and f".{name}".endswith(f".{domain}"):
+        return name
+    return f"{name}.{domain}"
+
+
 def is_within_limits(network: DesiredNetwork, generated: Mapping[str, str]) -> bool:
     """Whether generated records are valid. Their labels and addresses always are."""
     if any(looks_like_address(subnet.domain) for subnet in network.subnets.values()):
@@ -100,7 +108,7 @@ def _records(
             pointer = _reverse_name(address)
             # an isolated subnet can have the addresses of another one
             if not workload.subnet.isolated or pointer not in pointers:
-                pointers[pointer] = f"{workload.name.lower()}.{workload.subnet.domain}"
+                pointers[pointer] = full_name(workload.name, workload.subnet.domain)
     by_name = {**_by_further_name(hosts), **_by_name(hosts)}
     answers = {name: _answer(addresses) for name, addresses in by_name.items() if addresses}
     return {name: answer for name, answer in {**answers, **pointers}.items() if not looks_like_address(name)}
@@ -117,12 +125,14 @@ def _of_versions(addresses: list[str], versions: Collection[int]) -> list[str]:
 
 
 def _by_name(hosts: Iterable[_Host]) -> dict[str, list[str]]:
-    by_name = {}
+    """Return the addresses of each host. A name as it is written has precedence over one that gets a domain."""
+    as_written = {}
+    with_domain = {}
     for host in hosts:
-        by_name[host.name] = host.addresses
+        as_written[host.name] = host.addresses
         for domain in host.domains:
-            by_name[f"{host.name}.{domain}"] = host.addresses
-    return by_name
+            with_domain[full_name(host.name, domain)] = host.addresses
+    return {**with_domain, **as_written}
 
 
 def _by_further_name(hosts: Iterable[_Host]) -> dict[str, list[str]]:

@@ -31,9 +31,15 @@ def listeners_at_risk(network: DesiredNetwork, version: int, release: Version) -
 
 
 def free_ports(listeners: list[Balancer]) -> Optional[str]:
-    """Return the widest port range that the listeners leave free; `None` without listeners, or if it is too narrow."""
+    """Return the widest port range that the listeners leave free; `None` without listeners, or if it is too narrow.
+
+    OVN picks each source port at random from the range. Servers trust or filter privileged ports, so it has none.
+    """
     if not listeners:
         return None
-    taken = sorted({0, _END}.union(*(balancer.ports for balancer in listeners)))
+    limits = {_FIRST_UNPRIVILEGED - 1, _END}
+    for balancer in listeners:
+        limits.update(port for port in balancer.ports if port >= _FIRST_UNPRIVILEGED)
+    taken = sorted(limits)
     widest = max((range(below + 1, above) for below, above in zip(taken, taken[1:])), key=len)
     return f"{widest[0]}-{widest[-1]}" if len(widest) >= FEWEST_PORTS else None
