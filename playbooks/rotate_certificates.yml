@@ -37,8 +37,8 @@
             that: __ovn_lost_members | length == 0
             fail_msg: >-
               Nothing was changed. ovn_rotate_certificates_lost has central hosts: {{ __ovn_lost_members | join(', ') }}. Remove them from the databases
-              with northbound.ovn.remove_member -e ovn_host={{ __ovn_lost_members | join(',') }}, and from the group ovn_central. Then run this playbook
-              again.
+              with northbound.ovn.remove_member {{ __ovn_lost_members | northbound.ovn.internal_plan('host_option') }}, and from the group ovn_central.
+              Then run this playbook again.
             quiet: true
           run_once: true
           when: __ovn_pki_leaked

@@ -33,6 +33,8 @@ options:
   timeout:
     description:
       - Time limit for the whole task in seconds, including connecting, retries after a change of leader, and waiting.
+      - If the connection breaks, the task reconnects until this limit, and continues. If the only remote refuses the
+        first connection, the task fails immediately.
     type: int
     default: 30
 """

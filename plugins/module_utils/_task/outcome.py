@@ -28,6 +28,8 @@ def guarded(module: AnsibleModule, work: Callable[[], dict[str, Any]]) -> None:
         module.fail_json(msg=str(e), failure=Timeout(str(e)).failure())
     except RecursionError:
         module.fail_json(msg="an option has too many dictionaries or lists inside each other; check its value")
+    except MemoryError:
+        module.fail_json(msg="the task has run out of memory; free memory on this host, or divide the task")
     except TaskError as e:
         if e.warnings:  # only in a `WarningModule`, which small modules do not import
             module.diagnostics += e.warnings

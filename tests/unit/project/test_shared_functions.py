@@ -17,6 +17,7 @@ CHASSIS_PROGRAMS = ROOT / "roles/ovn_controller/files/ovn_chassis"
 SLEEPS = {
     "module_utils/_base/time_limit.py: wait_until": "the polling loop itself",
     "module_utils/_base/ovsdb/client.py: _connect": "each round doubles the pause",
+    "module_utils/_base/ovsdb/client.py: transact_with_retry": "each attempt doubles the pause",
     "module_utils/_base/ovsdb/commit.py: commit": "random pauses separate competing writers",
     "module_utils/_deploy/faults/controller_state.py: _read_flows": "one pause before a second count",
     "module_utils/_deploy/installation/systemd.py: check_started": "a service must survive its first moment",

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-import shlex
 from typing import Any, Optional
 
 from ..._base.addresses import host
+from ..._base.extra_vars import extra_vars_text
 from ..._ovn.graph.names import INTERNET
 from ..._ovn.graph.ports import Network
 from .balancers import balanced
@@ -226,4 +226,4 @@ def _variables(failure: Row) -> str:
     }
     if failure["protocol"] in ("udp", "sctp"):
         values["protocol"] = failure["protocol"]
-    return " ".join("-e " + shlex.quote(f"ovn_explain_{name}={value}") for name, value in values.items() if value)
+    return extra_vars_text(**{f"ovn_explain_{name}": str(value) for name, value in values.items() if value})

@@ -13,6 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatch
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars_text
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.chassis import offload, uplinks
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.controller_status import (
@@ -73,12 +74,12 @@ def has_ovn(parts: Mapping[str, Any]) -> bool:
 
 
 def _how_to_confirm(hosts: Mapping[str, Mapping[str, Any]], settings: Settings) -> str:
-    options = [f"ovn_remove_confirm={settings['expected']}"]
+    values = {"ovn_remove_confirm": str(settings["expected"])}
     if settings["unreachable"]:
-        options.append(f"ovn_remove_lost={','.join(settings['unreachable'])}")
+        values["ovn_remove_lost"] = ",".join(settings["unreachable"])
     if any(parts["workloads"] for parts in hosts.values()):
-        options.append("ovn_remove_ports=true")
-    return f"To remove OVN from {len(hosts)} hosts, run the same command again with -e {' -e '.join(options)}"
+        values["ovn_remove_ports"] = "true"
+    return f"To remove OVN from {len(hosts)} hosts, run the same command again with {extra_vars_text(**values)}"
 
 
 def _refusals(hosts: Mapping[str, Mapping[str, Any]], settings: Settings) -> Iterator[str]:

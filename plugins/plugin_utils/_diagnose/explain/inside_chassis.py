@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import (
     ANY_SMALL,
     FlowTrace,
@@ -225,7 +226,7 @@ def _ends_at_uplink(loss: PacketLoss, link: PhysicalLink) -> Fault:
     return replace(
         fault,
         remedy=f"{fault.remedy} Until then, move the gateway to {' or '.join(standby)}.",
-        commands=(playbook("drain_chassis", "-e", f"ovn_host={check.host}"),),
+        commands=(playbook("drain_chassis", *extra_vars(ovn_host=check.host)),),
     )
 
 

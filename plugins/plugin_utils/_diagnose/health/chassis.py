@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import on_host, playbook
@@ -95,7 +96,7 @@ def _report_fault(report: HealthReport, host: str, fault: Fault, gateways: _Gate
         can_move = not gateways.with_standby.isdisjoint(carried)
         if can_move and not fault.commands:  # OVN does not notice that the gateway is cut off
             remedy = f"{fault.remedy.removesuffix('.')}. Until then, move its gateways."
-            fault = replace(fault, remedy=remedy, commands=(playbook("drain_chassis", "-e", f"ovn_host={host}"),))
+            fault = replace(fault, remedy=remedy, commands=(playbook("drain_chassis", *extra_vars(ovn_host=host)),))
     report.fault(severity, _ABOUT.get(fault.code, About.CHASSIS), fault, host, cause=fault.stops is Stops.PACKETS)
 
 

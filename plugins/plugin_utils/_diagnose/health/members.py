@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars, extra_vars_text
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import quorum
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, on_host, playbook
 
@@ -108,7 +109,7 @@ def check_servers_work(report: HealthReport, site: CheckedSite) -> None:
         wording = _word(faults, None if clustered.issuperset(faults) else "run northbound.ovn.restore")
         commands = _commands(wording)
         if clustered.issuperset(faults) and {ServerFault.DAMAGED, ServerFault.MISSING}.issuperset(faults.values()):
-            commands.append(playbook("replace_member", "-e", f"ovn_host={host}"))
+            commands.append(playbook("replace_member", *extra_vars(ovn_host=host)))
             wording = wording._replace(remedy="replace the member")
         is_disk_full = host in site.hosts_stopped_by_full_disk
         text, remedy = _sentences(wording, is_disk_full)
@@ -215,7 +216,7 @@ def _describe_missing_members(site: CheckedSite, database: DatabaseServers, with
         sentences.append(
             f"{', '.join(unchecked)} could not be checked: start the hosts, or repair the network to them."
         )
-        recover += f" -e ovn_host={','.join(unchecked)}"
+        recover += " " + extra_vars_text(ovn_host=",".join(unchecked))
     sentences.append(f"If these members are lost for good, run {recover}.")
     return " ".join(sentences)
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import (
     HopPlace,
@@ -213,7 +214,7 @@ class _HopCheck:
         remedy = remedy_for_silence(interfaces)
         if is_active and witnesses.isdisjoint(self._cut_off):
             remedy += " Until then, move its gateways."
-            commands = (playbook("drain_chassis", "-e", f"ovn_host={host}"),)
+            commands = (playbook("drain_chassis", *extra_vars(ovn_host=host)),)
         choices = self._site.choices.value
         is_out_of_service = not is_active and choices and tests[0].chassis in choices.drained_chassis
         severity = Severity.WARNING if is_out_of_service else Severity.PROBLEM

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import playbook, sbctl
 
@@ -165,7 +166,7 @@ def check_drained_chassis(report: HealthReport, site: CheckedSite) -> None:
         return
     for chassis in sorted(choices.drained_chassis):
         host = site.inventory.host_of_chassis.get(chassis)
-        commands = [playbook("undrain_chassis", "-e", f"ovn_host={host}")] if host else []
+        commands = [playbook("undrain_chassis", *extra_vars(ovn_host=host))] if host else []
         text = "the chassis is drained."
         remedy = "Undrain it when its maintenance is over."
         report.warning("chassis_drained", About.CHASSIS, text, host or chassis, remedy=remedy, commands=commands)

@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ansible import constants, context
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars_text
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal, playbook
 
 MOST_DETAILS = 10  # lines between the verdict and the next step, so that both are on the last screen
@@ -32,6 +33,11 @@ _OPTIONS = {
 def playbook_command(name: str, *arguments: str) -> str:
     """Return the command that runs a playbook of the collection with the inventory of this run."""
     return playbook(name, *arguments).line(Terminal(run_options=run_options()))
+
+
+def host_option(hosts: list[str]) -> str:
+    """Return the option that sets `ovn_host`, for a shell."""
+    return extra_vars_text(ovn_host=",".join(hosts))
 
 
 def ad_hoc_command(pattern: str, command: str) -> str:

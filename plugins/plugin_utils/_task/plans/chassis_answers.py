@@ -9,6 +9,7 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import playbook_command
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.operation import (
     WITHOUT_CHECK,
@@ -30,7 +31,7 @@ def drain_answer(run: Result, pattern: str, drained: Result, bindings: Sequence[
     """
     operation = OperationRun(**run)
     chassis = listed(result["item"] for result in bindings)
-    steps = [f"After the maintenance: {playbook_command('undrain_chassis', '-e', f'ovn_host={pattern}')}"]
+    steps = [f"After the maintenance: {playbook_command('undrain_chassis', *extra_vars(ovn_host=pattern))}"]
     if not drained["gateways"]:
         verdict = f"{chassis}: no gateway to drain. Nothing was changed."
         steps = []

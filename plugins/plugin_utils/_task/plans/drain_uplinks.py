@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal, run_lines
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_names
@@ -65,7 +66,7 @@ def takeover_answer(
 
 
 def _refusal(pattern: str, failure: str, reasons: Sequence[str]) -> dict[str, Any]:
-    forced = playbook_command("drain_chassis", "-e", f"ovn_host={pattern}", "-e", "ovn_drain_chassis_unchecked=true")
+    forced = playbook_command("drain_chassis", *extra_vars(ovn_host=pattern, ovn_drain_chassis_unchecked="true"))
     verdict = f"{pattern}: not drained, and nothing was changed. {failure}"
     return {"failure": failure, "lines": [verdict, *dict.fromkeys(reasons), f"To drain it anyway: {forced}"]}
 

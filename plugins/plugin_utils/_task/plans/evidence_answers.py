@@ -10,6 +10,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.collect.archive import (
     DATABASES,
@@ -137,12 +138,12 @@ def collect_answer(settings: Result, archive: Result, kept: Result, hostvars: Ma
 
     lines = [f"{file.place} has {archive['amount']}.", *archive["notes"], *file.fetch_lines()]
     lines.append(f"List the files: unzip -p {shlex.quote(file.local_path)} contents.txt")
-    variable = f"ovn_archive={shlex.quote(file.local_path)}"  # Ansible splits the value of -e at spaces
+    archive_option = extra_vars(ovn_archive=file.local_path)
     missing = set(archive["missing"])
     if missing.isdisjoint([HEALTH, HEALTH_TEXT]):
-        lines.append(f"Read the report: {playbook('health', '-e', variable).line()}")
+        lines.append(f"Read the report: {playbook('health', *archive_option).line()}")
     if missing.isdisjoint(DATABASES.values()):
-        command = playbook("explain", "-e", variable, "-e", "ovn_explain_from=A", "-e", "ovn_explain_to=B")
+        command = playbook("explain", *archive_option, *extra_vars(ovn_explain_from="A", ovn_explain_to="B"))
         lines.append(f"Explain a connection from A to B: {command.line()}")
     return {"lines": lines, "artifacts": {"ovn_collect": file.to_artifact()}}
 

@@ -7,10 +7,10 @@
 from __future__ import annotations
 
 import secrets
-import shlex
 from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.probe import MOST
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Terminal
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
@@ -90,7 +90,7 @@ def explanation(readers: Sequence[str], hostvars: Row, registers: Row, all_chass
         lines.append(f"Chassis  {'; '.join(aliases)}")
     archive = run.question["archive"]
     if archive:
-        health = playbook_command("health", "-e", f"ovn_archive={shlex.quote(archive['path'])}")
+        health = playbook_command("health", *extra_vars(ovn_archive=archive["path"]))
         lines += [archive["origin"], *archive["outdated"], f"For the faults of the hosts at that time: {health}"]
     must_fail = run.question["fail"] and not result["connects"]
     failure = "The hosts were not seen to connect." if must_fail else ""

@@ -27,3 +27,32 @@ def test_saved_file(encoding: str, mark: str, newline: str) -> None:
 def test_bad_bytes(data: bytes) -> None:
     with pytest.raises(InvalidValue, match=r"^shop.yml is not UTF-8 \(line 2\); save it as UTF-8$"):
         decoded(data, "shop.yml")
+
+
+def _alias_chain(length: int) -> str:
+    return "- &a0 []\n" + "".join(f"- &a{number + 1} [*a{number}]\n" for number in range(length))
+
+
+TOO_DEEP = "more than 100 dictionaries or lists inside each other"
+EXCESSIVE = {
+    "block lists": ("- " * 100_000 + "x", TOO_DEEP),
+    "flow lists": ("[\n" * 100_000, TOO_DEEP),
+    "flow dictionaries": ("{a:\n " * 100_000, TOO_DEEP),
+    "keys": ("? " * 100_000 + "x", TOO_DEEP),
+    "chain of aliases": (_alias_chain(500), TOO_DEEP),
+    "alias of itself": ("&a [*a]", "aliases"),
+    "aliases of a long text": (f"- &a {'x' * 200_000}\n" + "- {note: *a}\n" * 10_000, "aliases"),
+    "aliases of a long key": (f"- &a\n  ? {'x' * 200_000}\n  : 1\n" + "- {<<: *a}\n" * 10_000, "aliases"),
+}
+
+
+@pytest.mark.parametrize("case", EXCESSIVE)
+def test_excessive_document(case: str) -> None:
+    text, words = EXCESSIVE[case]
+    with pytest.raises(InvalidValue, match=f"^shop.yml: .*{words}"):
+        parsed_yaml(text, "shop.yml")
+
+
+def test_many_rows_can_share_an_ordinary_text() -> None:
+    text = f"- &a {'x' * 1000}\n" + "- {note: *a}\n" * 10_000
+    assert len(parsed_yaml(text, "shop.yml")) == 10_001

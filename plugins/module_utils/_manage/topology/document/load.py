@@ -32,6 +32,9 @@ def parsed_yaml(text: str, file: str) -> Any:
         return yaml_load(text)
     except RepeatedKey as e:
         raise InvalidValue(f"{file}: {e}") from e
+    except InvalidValue as e:
+        e.add_context(file)
+        raise
     except ValueError as e:
         raise InvalidValue(f"{file} is neither YAML nor JSON: {e}") from e
     except Exception as e:  # errors of yaml, whose class exists only if yaml is installed

@@ -11,7 +11,6 @@ from __future__ import annotations
 import contextlib
 import re
 from collections.abc import Iterator
-from itertools import chain
 from typing import Any
 
 with contextlib.suppress(ImportError):  # the module reports a missing library when it needs it
@@ -19,9 +18,8 @@ with contextlib.suppress(ImportError):  # the module reports a missing library w
 
 from ...._base.repeated_keys import RepeatedKey, same
 from ...rows.typed import WrittenFloat, WrittenInt, number
+from .yaml_limits import check_limits
 
-_MOST = 1_000_000  # values of a document with aliases
-_RATIO = 100  # or values for each list and dictionary that is written
 _TEXT = "tag:yaml.org,2002:str"
 _MERGE = "tag:yaml.org,2002:merge"
 _LIST = "tag:yaml.org,2002:seq"
@@ -34,6 +32,7 @@ def yaml_load(text: str) -> Any:
     """Return the value of a YAML document. Dates are strings.
 
     :raises RepeatedKey: a dictionary has different values for one key.
+    :raises InvalidValue: the document is nested too deeply, or its aliases expand too much.
     """
 
     class Loader(getattr(yaml, "CSafeLoader", yaml.SafeLoader)):  # type: ignore[misc]
@@ -42,11 +41,10 @@ def yaml_load(text: str) -> Any:
     Loader.add_constructor("tag:yaml.org,2002:int", _integer)
     Loader.add_constructor("tag:yaml.org,2002:float", _float)
     Loader.add_constructor("tag:yaml.org,2002:timestamp", Loader.construct_yaml_str)
+    check_limits(yaml.parse(text, Loader))
     loader = Loader(text)
     try:
         node = loader.get_single_node()
-        if "&" in text and "*" in text:
-            _refuse_expansion(node)
         # Constructing a value resolves its merge keys in place, so all keys are compared first.
         for (first_key, first_value), (key, value) in list(_repeated(loader, node)):
             if not same(loader.construct_document(first_value), loader.construct_document(value)):
@@ -112,23 +110,6 @@ def _join_merges(node: Any) -> None:
     merge_key, _value = merges[0]
     other_entries = [entry for entry in node.value if entry not in merges]
     node.value = [(merge_key, yaml.SequenceNode(_LIST, sources)), *other_entries]
-
-
-def _refuse_expansion(document: Any) -> None:
-    """Fail if a few aliases stand for very many values."""
-    sizes: dict[int, int] = {}
-
-    def size(node: Any) -> int:
-        if not isinstance(node.value, list):
-            return 1
-        if id(node) not in sizes:
-            sizes[id(node)] = _MOST  # of an alias that contains itself
-            parts = chain.from_iterable(node.value) if node.id == "mapping" else node.value
-            sizes[id(node)] = 1 + sum(map(size, parts))
-        return sizes[id(node)]
-
-    if document is not None and size(document) > max(_MOST - 1, _RATIO * len(sizes)):
-        raise ValueError("its aliases expand to too many values; write the values, or use fewer aliases")
 
 
 def _integer(loader: Any, node: Any) -> Any:

@@ -5,8 +5,9 @@
 
 from __future__ import annotations
 
-import shlex
 from typing import Optional
+
+from ...._base.extra_vars import extra_vars_text
 
 
 def undo_command(owner: str, backup_dir: Optional[str] = None) -> str:
@@ -14,13 +15,7 @@ def undo_command(owner: str, backup_dir: Optional[str] = None) -> str:
 
     :param backup_dir: the directory of the backups, unless it is the default.
     """
-    command = f"ansible-playbook -i INVENTORY northbound.ovn.undo {_extra_variable('ovn_owner', owner)}"
+    command = f"ansible-playbook -i INVENTORY northbound.ovn.undo {extra_vars_text(ovn_owner=[owner])}"
     if backup_dir is not None:
-        command += f" {_extra_variable('ovn_documents_backup_dir', backup_dir)}"
+        command += f" {extra_vars_text(ovn_documents_backup_dir=backup_dir)}"
     return command
-
-
-def _extra_variable(name: str, value: str) -> str:
-    """Return the option that sets a variable. The value is quoted for Ansible, and then for the shell."""
-    assignment = f"{name}={shlex.quote(value)}"
-    return f"-e {shlex.quote(assignment)}"
