@@ -61,7 +61,7 @@ NetworkKeys:
   name: [{name: shop2, uplink: null, workloads: {}, load_balancers: {}, document: {}}]
   uplink: [{uplink: null, load_balancers: {}, /workloads/web-1/floating_ip: null, /workloads/web-1/forward: null}]
   subnets: [{/subnets/office: null, /subnets/staff: {cidr: 172.29.2.0/24}, /workloads/client/subnet: staff}]
-  workloads: [{/workloads/db-1: null}, {/workloads/new: {subnet: web}}]
+  workloads: [{/workloads/db-1: null}, {/workloads/new: {subnet: web, groups: []}}]
   load_balancers: [{load_balancers: {}}]
   security_groups: [{/security_groups/spare: []}]
   peers: [{peers: {}}]
