@@ -9,13 +9,15 @@ import random
 from copy import deepcopy
 
 from ansible_collections.northbound.ovn.tests.support.meaning.network import Options
+from ansible_collections.northbound.ovn.tests.support.meaning.validity import is_valid
 
 PORTS = (80, 443, 8080)
 GATEWAY = "gw1"
 HYPERVISOR = "hv1"
-_GROUPS = ("a", "b", "c")
-_STATELESS = "fast"  # its members have no other group, so that no packet has both kinds of rules
+GROUPS = ("a", "b", "c")
+STATELESS = "fast"  # its members have no other group, so that no packet has both kinds of rules
 _OUTSIDE = ("nat", "nat", "routed", "none")
+_ATTEMPTS = 20
 
 
 def random_site(seed: int) -> list[Options]:
@@ -32,19 +34,25 @@ def random_site(seed: int) -> list[Options]:
 
 def random_edit(definition: Options, chance: random.Random) -> Options:
     """Return a definition in which a rule is removed or copied to another group, or a workload changes its groups."""
-    edited = deepcopy(definition)
-    groups = edited["security_groups"]
-    rules = groups[chance.choice(_GROUPS)]
-    position = chance.randrange(len(rules))
     groups_are_backends = any("group" in given["to"] for given in definition["load_balancers"].values())
-    kind = chance.choice(["remove", "copy"] if groups_are_backends else ["remove", "copy", "membership"])
-    if kind == "remove":
-        del rules[position]
-    elif kind == "copy":
-        groups[chance.choice(_GROUPS)].append(deepcopy(rules[position]))
-    else:
-        chance.choice(list(edited["workloads"].values()))["groups"] = chance.sample(_GROUPS, chance.choice([0, 1, 2]))
-    return edited
+    while True:
+        edited = deepcopy(definition)
+        groups = edited["security_groups"]
+        rules = groups[chance.choice([group for group in GROUPS if groups[group]])]
+        position = chance.randrange(len(rules))
+        kind = chance.choice(["remove", "copy"] if groups_are_backends else ["remove", "copy", "membership"])
+        if kind == "remove":
+            del rules[position]
+        elif kind == "copy":
+            groups[chance.choice(GROUPS)].append(deepcopy(rules[position]))
+        else:
+            chance.choice(list(edited["workloads"].values()))["groups"] = random_groups(chance)
+        if is_valid(edited):
+            return edited
+
+
+def random_groups(chance: random.Random) -> list[str]:
+    return chance.sample(GROUPS, chance.choice([0, 1, 1, 1, 2]))
 
 
 class _Network:
@@ -61,9 +69,9 @@ class _Network:
         self.load_balancers = {f"lb{index}": self._load_balancer(index) for index in range(2)}
 
     def definition(self) -> Options:
-        groups = {group: self._rules() for group in _GROUPS}
-        groups[_STATELESS] = [self._stateless_rule(direction) for direction in ("ingress", "egress")]
-        return {
+        groups: Options = {group: [] for group in GROUPS}
+        groups[STATELESS] = [self._stateless_rule(direction) for direction in ("ingress", "egress")]
+        definition = {
             "name": self.name,
             "uplink": self._uplink(),
             "subnets": self.subnets,
@@ -72,12 +80,26 @@ class _Network:
             "security_groups": groups,
             "unmatched": {"action": self.chance.choice(["drop"] * 6 + ["reject", "reject", "allow"])},
             "peers": self.peers,
-            "document": {
-                "address_sets": [
-                    {"name": f"{self.name}_hosts", "addresses": [f"10.{self.number}.0.0/24", "203.0.113.9"]}
-                ]
-            },
+            "document": {"address_sets": self._address_sets()},
         }
+        for group in GROUPS:
+            self._add_rules(definition, groups[group])
+        self._omit_empty_groups(definition)
+        return definition
+
+    def _address_sets(self) -> list[Options]:
+        return [
+            {"name": f"{self.name}_ipv4", "addresses": [f"10.{self.number}.0.0/24", "203.0.113.9"]},
+            {"name": f"{self.name}_ipv6", "addresses": [f"2001:db8:{self.number}::/64", "2001:db8:ffff::9"]},
+        ]
+
+    def _omit_empty_groups(self, definition: Options) -> None:
+        """Remove `groups: []` from some of the workloads that do not need it."""
+        for workload in self.workloads.values():
+            if workload["groups"] == [] and self._sometimes(0.6):
+                del workload["groups"]
+                if not is_valid(definition):
+                    workload["groups"] = []
 
     def add_peer(self, other: _Network) -> None:
         peer: Options = {"cidr": [f"10.{other.number}.0.0/{self.chance.choice([16, 16, 24])}"]}
@@ -128,7 +150,9 @@ class _Network:
         else:
             subnet["outside"] = {"ipv4": self.chance.choice(_OUTSIDE), "ipv6": self.chance.choice(_OUTSIDE)}
         if index == 0 and self._sometimes(0.2):
-            subnet["groups"] = [self.chance.choice(_GROUPS)]
+            subnet["groups"] = [self.chance.choice(GROUPS)]
+        elif self._sometimes(0.1):
+            subnet["groups"] = []
         subnet["addresses"] = [f"10.{self.number}.{index}.10-10.{self.number}.{index}.199", *subnet["cidr"][1:]]
         return subnet
 
@@ -137,31 +161,38 @@ class _Network:
         subnet = chance.choice(list(self.subnets)) if index else "s0"
         workload: Options = {
             "subnet": subnet,
-            "groups": chance.sample(_GROUPS, chance.choice([0, 1, 1, 1, 2])),
+            "groups": random_groups(chance),
             "chassis": [chance.choice([GATEWAY, HYPERVISOR])],
         }
-        if "groups" not in self.subnets[subnet] and self._sometimes(0.1):
-            workload["groups"] = [_STATELESS]
-        if self._sometimes(0.15):
-            workload["port_security"] = [f"10.{self.number}.{subnet[1]}.{240 + index}{chance.choice(['', '/24'])}"]
+        if not self.subnets[subnet].get("groups") and self._sometimes(0.1):
+            workload["groups"] = [STATELESS]
+        if self._sometimes(0.2):
+            workload["port_security"] = self._shared_addresses(subnet, index)
         elif self._sometimes(0.05):
             workload["port_security"] = False
         if subnet not in self._at_router():
             return workload
         if self._sometimes(0.35):
             workload["floating_ip"] = self._public(10 + index) if self._sometimes(0.6) else "auto"
-        if self._sometimes(0.25) and workload["groups"] != [_STATELESS]:
+        if self._sometimes(0.25) and workload["groups"] != [STATELESS]:
             workload["forward"] = {f"{2000 + index}{chance.choice(['', '', '/udp'])}": chance.choice(PORTS)}
         if self._sometimes(0.15):
             workload["routes"] = [f"172.{16 + self.number}.{index}.0/24"]
         return workload
+
+    def _shared_addresses(self, subnet: str, index: int) -> list[str]:
+        chance = self.chance
+        addresses = [f"10.{self.number}.{subnet[1]}.{240 + index}{chance.choice(['', '/24', '/32'])}"]
+        if len(self.subnets[subnet]["cidr"]) > 1 and self._sometimes(0.6):
+            addresses.append(f"2001:db8:{self.number}:{subnet[1]}::f:{index}{chance.choice(['', '/64', '/128'])}")
+        return addresses
 
     def _load_balancer(self, index: int) -> Options:
         chance = self.chance
         possible = [
             name
             for name, given in self.workloads.items()
-            if given["subnet"] in self._at_router() and given["groups"] != [_STATELESS]
+            if given["subnet"] in self._at_router() and given["groups"] != [STATELESS]
         ]
         if not possible:
             return {}
@@ -175,7 +206,7 @@ class _Network:
             ]
         )
         to: Options = {"workloads": backends, "port": chance.choice(PORTS)}
-        group = chance.choice(_GROUPS)
+        group = chance.choice(GROUPS)
         members = {name for name in self.workloads if group in self._groups_of(name)}
         if members and members <= set(possible) and len(members) <= 2:
             to = {"group": group, "port": to["port"]}
@@ -193,27 +224,40 @@ class _Network:
 
     def _end(self, may_name_peers: bool = False) -> object:
         chance = self.chance
-        addresses = ["10.0.0.0/8", "0.0.0.0/0", "::/0", "192.0.2.0/24", "172.16.0.0/12"]
-        addresses += [self._public(chance.choice([0, 10, 11, 12, 20, 21])), f"10.{3 - self.number}.0.0/16"]
         ends = [
-            {"group": chance.choice(_GROUPS)},
-            {"groups": [chance.choice(_GROUPS)]},
+            {"group": chance.choice(GROUPS)},
+            {"groups": [chance.choice(GROUPS)]},
             {chance.choice(["subnet", "subnets"]): chance.choice(list(self.subnets))},
             {chance.choice(["workload", "workloads"]): chance.choice(list(self.workloads))},
             chance.choice(["internet", {"internet": True}]),
-            chance.choice(addresses),
-            {"addresses": [chance.choice(addresses)]},
+            self._address(chance.choice([4, 4, 4, 6])),
+            {"addresses": [self._address(version) for version in chance.choice([[4], [4, 6]])]},
         ]
         if may_name_peers:
-            ends += [{"group": f"{peer}/{chance.choice(_GROUPS)}"} for peer in self.peers]
+            ends += [{"group": f"{peer}/{chance.choice(GROUPS)}"} for peer in self.peers]
         return chance.choice(ends)
 
-    def _rules(self) -> list[Options]:
-        rules = [self._rule(direction, "allow") for direction in ("ingress", "egress") * 2]
+    def _address(self, version: int) -> str:
+        chance = self.chance
+        if version == 6:
+            of_network = [f"2001:db8:{self.number}::/48", f"2001:db8:{self.number}:1::/64"]
+            return chance.choice(["::/0", "fc00::/7", "2001:db8:ffff::9/128", *of_network])
+        public = self._public(chance.choice([0, 10, 11, 12, 20, 21])) + chance.choice(["", "/32"])
+        of_peer = f"10.{3 - self.number}.0.0/16"
+        return chance.choice(["10.0.0.0/8", "0.0.0.0/0", "192.0.2.0/24", "172.16.0.0/12", public, of_peer])
+
+    def _add_rules(self, definition: Options, rules: list[Options]) -> None:
+        """Fill one group. A rule that makes the definition ambiguous is replaced with another of its kind."""
+        kinds = [(direction, "allow") for direction in ("ingress", "egress") * 2]
         for direction in ("ingress", "egress"):
-            if self._sometimes(0.4):
-                rules.append(self._rule(direction, self.chance.choice(["drop", "reject"])))
-        return rules
+            if self._sometimes(0.45):
+                kinds.append((direction, self.chance.choice(["drop", "reject"])))
+        for direction, action in kinds:
+            for _attempt in range(_ATTEMPTS):
+                rules.append(self._rule(direction, action))
+                if is_valid(definition):
+                    break
+                rules.pop()
 
     def _rule(self, direction: str, action: str) -> Options:
         chance = self.chance
@@ -223,10 +267,12 @@ class _Network:
             if rule["protocol"] != "icmp" and self._sometimes(0.7):
                 rule["ports"] = chance.sample([*PORTS, "2000-2005", "80-443"], chance.choice([1, 2]))
         key = "from" if direction == "ingress" else "to"
-        if self._sometimes(0.05):
-            rule.update({key: {"address_set": f"{self.name}_hosts"}, "family": "ipv4"})
+        if self._sometimes(0.1):
+            rule.update(self._with_address_set(key))
         elif self._sometimes(0.6 if action == "allow" else 0.95):
             rule[key] = [self._end(may_name_peers=action == "allow") for _ in range(chance.choice([1, 1, 2]))]
+            if self.has_ipv6 and self._sometimes(0.1 if action == "allow" else 0.3):
+                rule["family"] = "ipv4"
         elif self.has_ipv6 and self._sometimes(0.3):
             rule["family"] = chance.choice(["ipv4", "ipv6"])
         if rule.get("protocol") == "icmp" and key not in rule and self._sometimes(0.5):
@@ -236,6 +282,10 @@ class _Network:
         elif key == "to" and key not in rule and self._sometimes(0.2):
             rule["except"] = [self._public(chance.choice([0, 20, 21]))]  # where listeners are
         return rule
+
+    def _with_address_set(self, key: str) -> Options:
+        family = self.chance.choice(["ipv4", "ipv6"]) if self.has_ipv6 else "ipv4"
+        return {key: {"address_set": f"{self.name}_{family}"}, "family": family}
 
     def _stateless_rule(self, direction: str) -> Options:
         rule: Options = {"direction": direction, "protocol": "udp", "stateful": False}

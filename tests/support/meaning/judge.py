@@ -37,7 +37,7 @@ from ansible_collections.northbound.ovn.tests.support.meaning.network import (
 from ansible_collections.northbound.ovn.tests.support.meaning.preview import judge_preview
 from ansible_collections.northbound.ovn.tests.support.meaning.reduce import reduced
 from ansible_collections.northbound.ovn.tests.support.meaning.verdicts import Disagreement, Verdicts
-from ansible_collections.northbound.ovn.tests.support.runner import ModuleFailed, Result, run_module
+from ansible_collections.northbound.ovn.tests.support.runner import ModuleFailed, Result, run_accepting, run_module
 
 ENGINES = ("packets", "simulation", "proof", "warning", "preview")
 _SAMPLE_SIZES = {"packets": 100, "simulation": 40}  # connections
@@ -85,7 +85,7 @@ class _Trial:
         for number, name in enumerate((GATEWAY, HYPERVISOR), 1):
             register_chassis(daemons, name, number, ["public"])
         remotes = {"remotes": daemons.nb.remotes, "sb_remotes": daemons.sb.remotes}
-        results = [run_module("network", {**remotes, **definition}, warnings=True) for definition in definitions]
+        results = [run_accepting("network", {**remotes, **definition})[0] for definition in definitions]
         self._definitions, self._results = definitions, results
         pairs = zip(definitions, results, strict=True)
         self._site = Site((Network(definition, result["addresses"]) for definition, result in pairs), release)

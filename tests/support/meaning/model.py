@@ -179,8 +179,8 @@ class Site:
         if any(self.allow_rules(sender, False, View(alias, [], excepted_by)) for alias in aliases):
             return True
         for rule in _rules_of(sender, is_ingress=False, denies=False):
-            is_excepted = any(self._names(sender.network, rule.excepted, address) for address in excepted_by)
-            if rule.ends and rule.ends.has_address_set and _has_service(rule, *aliases[-1]) and not is_excepted:
+            is_excepted = any(self.names(sender.network, rule.excepted, address) for address in excepted_by)
+            if rule.ends and rule.ends.has_address_set and has_service(rule, *aliases[-1]) and not is_excepted:
                 return True
         return False
 
@@ -328,13 +328,13 @@ class Site:
         """A deny rule covers every path to a workload."""
         network = workload.network
         for rule in _rules_of(workload, is_ingress, denies=True):
-            if view.backends and all(self._names(network, rule.excepted, backend) for backend in view.backends):
+            if view.backends and all(self.names(network, rule.excepted, backend) for backend in view.backends):
                 continue
             for address, service in (view.seen, *view.aliases):
                 is_named = (
-                    rule.ends is None or self._names(network, rule.ends, address) or _stands_for(rule.ends, address)
+                    rule.ends is None or self.names(network, rule.ends, address) or _stands_for(rule.ends, address)
                 )
-                if _has_service(rule, address, service) and is_named and not self._exempts(network, rule, address):
+                if has_service(rule, address, service) and is_named and not self._exempts(network, rule, address):
                     return True
         return False
 
@@ -347,7 +347,7 @@ class Site:
                 router = network.router.get(version) if rule.is_ingress else None
                 if workload.floating.get(version, router) == address:
                     inside.append(workload.own[version])
-        return any(self._names(network, rule.excepted, alias) for alias in inside)
+        return any(self.names(network, rule.excepted, alias) for alias in inside)
 
     def allow_rules(self, workload: Workload, is_ingress: bool, view: View) -> list[Rule]:
         """An allow rule opens only the addresses that it names. Its exceptions cover every path to a workload."""
@@ -355,19 +355,20 @@ class Site:
         address, service = view.seen
         rules = []
         for rule in _rules_of(workload, is_ingress, denies=False):
-            is_named = rule.ends is None or self._names(network, rule.ends, address)
+            is_named = rule.ends is None or self.names(network, rule.ends, address)
             is_excepted = any(
-                self._names(network, rule.excepted, alias) or _stands_for(rule.excepted, alias)
+                self.names(network, rule.excepted, alias) or _stands_for(rule.excepted, alias)
                 for alias in (address, *view.excepted_by)
             )
-            if _has_service(rule, address, service) and is_named and not is_excepted:
+            if has_service(rule, address, service) and is_named and not is_excepted:
                 rules.append(rule)
         return rules
 
-    def _names(self, network: Network, ends: Ends, address: Address) -> bool:
+    def names(self, network: Network, ends: Ends, address: Address) -> bool:
+        """Whether the `from`, `to` or `except` of a rule contains an address."""
         workloads = list(ends.workloads)
         for peer, group in ends.of_peers:
-            if any(address in cidr for cidr in network.peers[peer].cidrs):
+            if peer in self.networks and any(address in cidr for cidr in network.peers[peer].cidrs):
                 workloads += self.networks[peer].members(group)
         if any(address in workload.own.values() for workload in workloads):
             return True
@@ -425,7 +426,8 @@ def _rules_of(workload: Workload, is_ingress: bool, denies: bool) -> list[Rule]:
     return [rule for rule in rules if (rule.is_ingress, rule.denies) == (is_ingress, denies)]
 
 
-def _has_service(rule: Rule, address: Address, service: Service) -> bool:
+def has_service(rule: Rule, address: Address, service: Service) -> bool:
+    """Whether a rule matches the IP version, the protocol and the port of a packet."""
     if rule.version not in (None, address.version) or rule.protocol not in (None, service.protocol):
         return False
     icmp_type, icmp_code = service.message or (_ECHO_REQUEST[address.version], 0)

@@ -42,12 +42,16 @@ class Subnet:
 
 @dataclass(eq=False)
 class Workload:
-    """`own` and `floating` have one address for each IP version."""
+    """`own` and `floating` have one address for each IP version.
+
+    :param states_groups: the workload or its subnet has the `groups` key, which can be empty.
+    """
 
     name: str
     network: Network
     subnet: Subnet
     groups: set[str]
+    states_groups: bool
     own: dict[int, Address]
     floating: dict[int, Address]
     shared: list[Address]
@@ -77,13 +81,23 @@ class Listener(NamedTuple):
 
 @dataclass
 class Ends:
-    """What `from`, `to` or `except` names. `of_peers` has the names of a peer and of its group."""
+    """What `from`, `to` or `except` names.
+
+    :param of_peers: the names of a peer and of its group.
+    :param written_versions: the IP versions of the addresses that it lists, itself or in an address set.
+    """
 
     cidrs: list[Cidr] = field(default_factory=list)
     workloads: list[Workload] = field(default_factory=list)
     of_peers: list[tuple[str, str]] = field(default_factory=list)
     internet: bool = False
     has_address_set: bool = False
+    written_versions: set[int] = field(default_factory=set)
+
+    def add_addresses(self, words: Any) -> None:
+        for cidr in _cidrs(words):
+            self.cidrs.append(cidr)
+            self.written_versions.add(cidr.version)
 
 
 class Rule(NamedTuple):
@@ -93,7 +107,7 @@ class Rule(NamedTuple):
     denies: bool
     is_stateful: bool
     protocol: str | None
-    ports: list[int]
+    ports: frozenset[int]
     icmp_type: int | None
     icmp_code: int | None
     version: int | None
@@ -155,12 +169,14 @@ class Network:
 
     def _workload(self, name: str, definition: Options, chosen: Options) -> Workload:
         given = definition["workloads"][name]
+        subnet = definition["subnets"][given["subnet"]]
         _mac, *own = chosen["workloads"][name]
         return Workload(
             name=name,
             network=self,
             subnet=self.subnets[given["subnet"]],
-            groups={*given.get("groups", []), *definition["subnets"][given["subnet"]].get("groups", [])},
+            groups={*given.get("groups", []), *subnet.get("groups", [])},
+            states_groups="groups" in given or "groups" in subnet,
             own=_by_version(own),
             floating=_by_version(chosen.get("floating_ips", {}).get(name, [])),
             shared=[ip_address(word.partition("/")[0]) for word in given.get("port_security") or []],
@@ -185,7 +201,7 @@ class Network:
             addresses = self.router
         subnet = self.subnets.get(given.get("subnet", ""))
         for version, address in addresses.items():
-            if all(version in backend.own for backend in backends):
+            if backends and all(version in backend.own for backend in backends):
                 service = Service(given.get("protocol", "tcp"), given["port"])
                 self.listeners[address, service] = Listener(name, subnet, backends, to.get("port", given["port"]))
 
@@ -196,7 +212,7 @@ class Network:
             denies=given.get("action", "allow") != "allow",
             is_stateful=given.get("stateful", True),
             protocol=given.get("protocol"),
-            ports=list(_ports(given.get("ports", []))),
+            ports=frozenset(_ports(given.get("ports", []))),
             icmp_type=given.get("type"),
             icmp_code=given.get("code"),
             version={"ipv4": 4, "ipv6": 6}.get(given.get("family", "")),
@@ -210,7 +226,7 @@ class Network:
             if word == "internet":
                 ends.internet = True
             elif isinstance(word, str):
-                ends.cidrs += _cidrs(word)
+                ends.add_addresses(word)
             else:
                 for key, names in word.items():
                     for name in _listed(names):
@@ -228,9 +244,9 @@ class Network:
         elif key in ("subnet", "subnets"):
             ends.cidrs += self.subnets[name].cidrs
         elif key == "addresses":
-            ends.cidrs += _cidrs(name)
+            ends.add_addresses(name)
         elif key == "address_set":
-            ends.cidrs += _cidrs(self._address_sets[name])
+            ends.add_addresses(self._address_sets[name])
             ends.has_address_set = True
         else:
             assert key == "internet", key
@@ -246,7 +262,7 @@ def _listed(value: Any) -> list[Any]:
 
 
 def _cidrs(words: Any) -> list[Cidr]:
-    return [ip_network(word, strict=False) for word in _listed(words)]
+    return [ip_network(word) for word in _listed(words)]
 
 
 def _by_version(words: list[str]) -> dict[int, Address]:

@@ -54,7 +54,7 @@ def with_copies(definition: Result, chance: random.Random) -> Result:
     workloads = dict(definition["workloads"])
     for name in chance.sample(sorted(workloads), 2):
         given = workloads[name]
-        groups = [group for group in given["groups"] if group not in backends]
+        groups = [group for group in given.get("groups", ()) if group not in backends]
         is_of_backends = not backends.isdisjoint(definition["subnets"][given["subnet"]].get("groups", ()))
         subnet = "s1" if is_of_backends else given["subnet"]  # only s0 has groups
         copied = {"subnet": subnet, "groups": groups, "port_security": chance.random() < 0.8}
@@ -65,7 +65,7 @@ def with_copies(definition: Result, chance: random.Random) -> Result:
 def ports_of(labels: list[str], definition: Result) -> set[str]:
     ports = {label for label in labels if not label.startswith(("group ", "subnet "))}
     for name, given in definition["workloads"].items():
-        groups = [*given["groups"], *definition["subnets"][given["subnet"]].get("groups", ())]
+        groups = [*given.get("groups", ()), *definition["subnets"][given["subnet"]].get("groups", ())]
         if not {f"subnet {given['subnet']}", *(f"group {group}" for group in groups)}.isdisjoint(labels):
             ports.add(name)
     return ports
