@@ -357,7 +357,7 @@ changes:
       row from O(document), is listed with its table name. If more than ten workloads change in the same way, they share
       one line.
     - Do not parse these lines, because their wording can change.
-  returned: in check mode or with C(--diff)
+  returned: success
   type: list
   elements: str
   sample: ["+ workload web-3, 10.1.0.7, groups web", "- floating IP 192.0.2.20 of web-1"]

@@ -228,7 +228,7 @@ interruptions:
 changes:
   description: The change, described as in the C(changes) result of M(northbound.ovn.network). With C(--diff), these
     lines appear before the rows.
-  returned: in check mode or with C(--diff), if the task rolls back a network by O(undo) or with its backup as O(src)
+  returned: if the task rolls back a network by O(undo) or with its backup as O(src)
   type: list
   elements: str
   sample: ["- workload web-3, 10.1.0.7, groups web"]

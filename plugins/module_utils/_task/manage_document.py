@@ -31,6 +31,7 @@ from .._manage.topology.history.last_change import last_change
 from .._manage.topology.history.record import Record
 from .._manage.topology.history.request import ChangeRequest
 from .._manage.topology.history.site import check_site
+from .._manage.topology.history.summary import Summary
 from .._manage.topology.history.undo import undo_command
 from .._manage.topology.ownership.journal import Journal
 from .._manage.topology.planner.plan import TreePlan
@@ -70,7 +71,7 @@ def request_of(module: AnsibleModule, owner: Optional[str]) -> ChangeRequest:
         requires_backup=bool(params["backup"]) and not params.get("undo"),
         repository=params["repository"],
         gate=module.gate,
-        summarize=summarize_network if module.check_mode or module._diff else None,  # it reads the whole network twice
+        summarize=summarize_change,
         find_interruptions=partial(interruptions_of_network, params),
         may_interrupt=allowed_interruptions(params),
     )
@@ -94,13 +95,19 @@ def recorded(module: AnsibleModule, request: ChangeRequest) -> Iterator[Record]:
     warn(module, _interruption_warnings(record))
 
 
-def summarize_network(client: Client, plan: TreePlan) -> list[str]:
-    """Return the lines for the change of a network, or for its rollback."""
-    if not plan.ownership.owner or not (plan.ownership.derived or plan.ownership.restored):
-        return []
-    from .._manage.network.changes.summary import summarize  # a task without a change need not compile it
+def summarize_change(client: Client, plan: TreePlan, in_repository: bool = False) -> Summary:
+    """Describe a change, if the owner is a network, belongs to a repository, or has hashes from an earlier change."""
+    ownership = plan.ownership
+    if not ownership.owner or not (ownership.prune or ownership.restored):
+        return Summary()
+    from .._manage.topology.ownership.hashes import read_hash_row  # a task without a change need not compile these
 
-    return summarize(client, plan)
+    stored = read_hash_row(client, ownership.owner)
+    if not (ownership.derived or ownership.restored or in_repository or stored.hashes):
+        return Summary()
+    from .._manage.network.changes.summary import summarize
+
+    return summarize(client, plan, stored)
 
 
 def interruptions_of_network(params: dict[str, Any], client: Client, plan: TreePlan) -> list[Interruption]:
@@ -218,16 +225,15 @@ def result_of(module: AnsibleModule, outcome: TopologyOutcome, record: Record, h
         result.update(backup_file=record.backup_file, msg=how_to_undo(record))
     if outcome.plans[-1].ownership.exact:
         result["unowned"] = outcome.plans[-1].unowned
-    if record.request.summarize and (record.reviewed.summary or outcome.plans[-1].ownership.is_network):
-        result["changes"] = list(record.reviewed.summary)
+    lines = list(record.reviewed.summary.lines)
+    if lines or outcome.plans[-1].ownership.is_network:
+        result["changes"] = lines
     if record.reviewed.interruptions or outcome.plans[-1].ownership.is_network:
         result["interruptions"] = [entry._asdict() for entry in record.reviewed.interruptions]
     if module._diff:
         before, after = outcome.diff()
         diff = {"before_header": header, "after_header": header, "before": before, "after": after}
-        if record.reviewed.summary:
-            diff["prepared"] = "\n".join(
-                [f"Changes of network {outcome.plans[-1].ownership.owner}:", *record.reviewed.summary, ""]
-            )
+        if lines:
+            diff["prepared"] = "\n".join([f"Changes of network {outcome.plans[-1].ownership.owner}:", *lines, ""])
         result["diff"] = diff
     return result

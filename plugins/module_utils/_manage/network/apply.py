@@ -307,4 +307,4 @@ class _Attempt:
             "prune_limit": limit,
         }
         ownership = ownership_of(options_of_topology, rows.document, problems, derived=True)
-        return replace(ownership, new_names=new_names(rows, stored), repairs=repairs(rows))
+        return replace(ownership, new_names=new_names(rows, stored), repairs=repairs(rows), users_part=rows.raw_part)

@@ -46,7 +46,7 @@ def review(task: RepositoryTask) -> SitePlan:
     result.side_effects = [*lost_failovers(task, plan), *lost_groups(task, plan)]
     if not task.params["undo"]:
         result.next_hops = list(changed_next_hops(task, plan))
-        result.side_effects += undone_manual_edits(task, plan)
+        result.side_effects += undone_manual_edits(plan)
         result.undone_sources = dict(_undone_sources(task, plan))
     if not task.params["test"] or result.errors or result.unreviewed or result.is_incomplete:
         return result

@@ -18,11 +18,8 @@ from ..._base.ovsdb.client import Client, Select
 from ..._base.text import few
 from ..._manage.effects.ineffective import unchanged_group_warnings
 from ..._manage.repository.plan import RepositoryPlan
-from ..._manage.topology.document.nodes import BACKUP
-from ..._manage.topology.history.manual_edits import undone_edits
 from ..._ovn.failover import ADD_THIRD_CHASSIS, stop_together
 from ..._ovn.southbound.read import by_uuid, native_rows
-from ..document_file import read
 from ..module import southbound
 from .task import RepositoryTask
 
@@ -32,15 +29,11 @@ _CHASSIS = Select("Chassis", (), ("_uuid", "name"))
 _BOUND = Select("Port_Binding", (("type", "==", ""), ("chassis", "!=", ["set", []])), ("logical_port", "chassis"))
 
 
-def undone_manual_edits(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[Diagnostic]:
-    """Compare each changing document with the one before it, if this host has the backup of that change."""
+def undone_manual_edits(plan: RepositoryPlan) -> Iterator[Diagnostic]:
+    """Warn about the manual edits that the changes undo."""
     for owner in plan.changing:
-        change = task.journal.latest(owner)
-        file = task.backups(owner).find(change) if change else None
-        if file is None or owner in plan.errors:
-            continue
-        wanted = set(read(task.module, str(file)).get(BACKUP, {}).get("wanted", ()))
-        if edits := list(undone_edits(plan.changes[owner].outcome.plans[-1], wanted)):
+        edits = plan.changes[owner].record.reviewed.summary.manual_edits
+        if edits and owner not in plan.errors:
             remedy = "to keep it, add it to the document or to ovn_managed_elsewhere"
             yield Diagnostic("manual_edit_undone", owner, f"this change undoes a manual edit: {few(edits)}", remedy)
 

@@ -39,7 +39,7 @@ from ..._manage.topology.history.last_change import last_change
 from ..._manage.topology.history.request import ChangeRequest
 from ..._manage.topology.ownership.source import Source
 from ..document_file import read
-from ..manage_document import interruptions_of_network, journal_of_site, summarize_network
+from ..manage_document import interruptions_of_network, journal_of_site, summarize_change
 from ..manage_network import chassis_of_site
 from ..module import southbound_queries
 from ..sandbox_change import PlannedChange
@@ -112,8 +112,8 @@ class RepositoryTask:
         return Backups(self.params["backup_dir"], owner, self.params["backup_keep"])
 
     def new_review(self) -> RepositoryPlan:
-        """Return an empty plan that summarizes its changes, and writes no backups."""
-        return self._new_plan(lambda document: replace(self._request(document), summarize=summarize_network))
+        """Return an empty plan that writes no backups."""
+        return self._new_plan(self._request)
 
     def write(self, documents: Sequence[OwnerDocument], digests: Mapping[str, str], **fields: Any) -> RepositoryPlan:
         """Back up the owners and write their changes, or fail if a change has another digest.
@@ -146,6 +146,7 @@ class RepositoryTask:
             source=None if document.undone else Source.parse(self.params["sources"].get(document.owner, {})),
             undone=document.undone,
             gate=None if self.params["step"] == "compare" else partial(self._gate, document.owner),
+            summarize=partial(summarize_change, in_repository=True),
             find_interruptions=partial(interruptions_of_network, self.params),
         )
 

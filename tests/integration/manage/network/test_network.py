@@ -619,7 +619,8 @@ def test_unmatched_has_rate_limits_and_leaves_nothing(site: Networks) -> None:
     assert [acl["meter"] for acl in site.nb.rows("ACL", ["action", "==", "reject"])] == ["shop-log"] * 2
     assert sorted(band["rate"] for band in site.nb.rows("Meter_Band")) == [5, 1000]
     assert site.nb.row("Meter", ["name", "==", "shop-log"])["fair"] is True, "one flood hides no other rule"
-    assert site.nb.row("Logical_Switch", ["name", "==", "shop-web"])["copp"] == site.nb.row("Copp")["_uuid"]
+    copp = site.nb.row("Copp", ["meters", "!=", ["map", []]])
+    assert site.nb.row("Logical_Switch", ["name", "==", "shop-web"])["copp"] == copp["_uuid"]
     site.apply(shop())
     assert {**site.nb.canonical(), "NB_Global": None} == {**rows, "NB_Global": None}
 

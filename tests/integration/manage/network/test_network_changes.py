@@ -295,7 +295,7 @@ GUARDED_EDITS: list[tuple[dict[str, Any], list[str], str]] = [
         "",
     ),
 ]
-# Commands of ovn-nbctl, and the lines of the task that resets them.
+# Commands of ovn-nbctl, and the first line of the task that resets them. The line of a row can follow.
 MANUAL_CHANGES = [
     ("lsp-set-enabled web-1 disabled", "~ Logical_Switch_Port web-1 in shop-web: enabled unset (was false)"),
     ("lr-nat-del shop dnat_and_snat", "+ floating IP 192.0.2.20 of web-1"),
@@ -399,8 +399,10 @@ def test_manual_changes(site: Networks) -> None:
     edits, (added,) = EDITS[0]
     for command, line in MANUAL_CHANGES:
         site.nb.ctl(*command.split())
-        assert sorted(run(site, edited(BANK, edits), check=True)["changes"]) == sorted([added, line])
-        assert run(site, BANK)["changes"] == [line]
+        beside_edit = run(site, edited(BANK, edits), check=True)["changes"]
+        alone = run(site, BANK)["changes"]
+        assert sorted(beside_edit) == sorted([added, *alone])
+        assert (alone[0], len(list(filter(ROW_LINE.match, alone)))) == (line, 1)
 
 
 def test_whole_network(site: Networks) -> None:
@@ -435,8 +437,8 @@ def test_rollback_of_a_document_has_no_lines(site: Networks) -> None:
 def test_text_of_the_database_stays_in_its_line(site: Networks) -> None:
     run(site, team("pay"))
     site.nb.ctl("lsp-set-options", "pay-1", r'requested-chassis="a\n+ workload b\u001b[2K"')
-    (line,) = run(site, team("pay"), check=True)["changes"]
-    assert line.isprintable()
+    lines = run(site, team("pay"), check=True)["changes"]
+    assert [line.isprintable() for line in lines] == [True, True], "one for the workload, and one for its row"
 
 
 def test_many_workloads_share_a_line(site: Networks) -> None:
@@ -470,11 +472,11 @@ def test_random_changes(site: Networks, seed: int) -> None:
             assert_inverse(lines, lines_of_undo(site, "a"))
 
 
-def test_lines_are_made_only_for_a_reader(nb: Ovsdb, sb: Ovsdb) -> None:
+def test_lines_are_returned_without_a_diff(nb: Ovsdb, sb: Ovsdb) -> None:
     add_site(sb)
     task = {**Networks(nb, sb).remotes, **shop()}
     assert run_module("network", task, check=True, diff=False)["changes"]
-    assert "changes" not in run_module("network", task, diff=False)
+    assert run_module("network", task, diff=False)["changes"]
 
 
 def test_long_lists_show_what_differs(site: Networks) -> None:

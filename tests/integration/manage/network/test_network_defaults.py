@@ -224,4 +224,4 @@ def test_chassis_survives_drop_and_reject_rules(directory: Path) -> None:
                 site.until(port, "up", True)
             site.settle("hv")
             assert chassis.controller.code is None
-            assert bool(site.nb.rows("Copp")) is (release >= "25.03")
+            assert bool(site.nb.rows("Copp", ["meters", "!=", ["map", []]])) is (release >= "25.03")

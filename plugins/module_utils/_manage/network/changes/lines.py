@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, Optional
 from ...._ovn.network.records import (
     AnyRecord,
     BalancerRecord,
+    GroupRecord,
     NetworkRecords,
     SubnetRecord,
     Topic,
@@ -21,7 +22,6 @@ from ...._ovn.network.records import (
 from ...._ovn.network.rule_records import RuleRecord
 from ...._ovn.network.rule_text import rule_text
 from ..definition.phrases import MANY, difference_text, forward_texts, names_text, natural_order, ports_text
-from .causes import rules_of
 from .compare import RecordChange
 
 _SIGNS = "+~-"  # in the order of their lines
@@ -121,8 +121,8 @@ class _LineWriter:
 
     def _group_lines(self, change: RecordChange) -> Iterator[_Line]:
         subject = _subject(change)
-        removed = rules_of(change.old) - rules_of(change.new)
-        added = rules_of(change.new) - rules_of(change.old)
+        removed = _rules_of(change.old) - _rules_of(change.new)
+        added = _rules_of(change.new) - _rules_of(change.old)
         if not added and not removed:
             yield _Line("+" if change.new else "-", change.name, f"{subject}, without rules")
         old_texts = {rule: rule_text(rule, self._before.cidrs()) for rule in removed}
@@ -133,6 +133,10 @@ class _LineWriter:
         lines += [_Line("+", change.name, f"{subject}: {text}") for text in new_texts.values()]
         lines += [_Line("-", change.name, f"{subject}: {text}") for text in old_texts.values()]
         yield from sorted(lines, key=lambda line: (_SIGNS.index(line.sign), line.text))
+
+
+def _rules_of(record: Optional[AnyRecord]) -> frozenset[RuleRecord]:
+    return record.rules if isinstance(record, GroupRecord) else frozenset()
 
 
 def _subject(change: RecordChange) -> str:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Turn the changes of rows that no record explains into lines. Pure."""
+"""Turn the changes of rows into lines. Pure."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from typing import Any
 from ...._ovn.network.rows import NetworkRow
 from ...topology.document.diff import RULES
 from ..definition.phrases import MANY, difference_text, names_text, natural_order
-from .other_rows import CellChange, OtherRowChange
+from .row_changes import CellChange, ChangedRow
 from .rows import label_of
 
 
-def row_lines(changes: Iterable[OtherRowChange]) -> Iterator[str]:
+def row_lines(changes: Iterable[ChangedRow]) -> Iterator[str]:
     """Return a line for each change. Many equal ones share a line, unless their rows decide where packets go."""
-    kinds: dict[tuple[str, str], list[OtherRowChange]] = {}
+    kinds: dict[tuple[str, str], list[ChangedRow]] = {}
     for change in changes:
         kinds.setdefault((change.row.table, change.sign), []).append(change)
     for (table, sign), of_kind in sorted(kinds.items()):
@@ -28,7 +28,7 @@ def row_lines(changes: Iterable[OtherRowChange]) -> Iterator[str]:
             yield from _shared_lines(table, sign, of_kind)
 
 
-def _shared_lines(table: str, sign: str, changes: list[OtherRowChange]) -> Iterator[str]:
+def _shared_lines(table: str, sign: str, changes: list[ChangedRow]) -> Iterator[str]:
     """Return one line for the rows that change in the same way."""
     by_details: dict[str, list[NetworkRow]] = {}
     for change in sorted(changes, key=lambda change: natural_order(_row_text(change.row))):
@@ -49,7 +49,7 @@ def _row_text(row: NetworkRow) -> str:
     return f"{text} in {label_of(row.parent)}" if row.parent else text
 
 
-def _details(change: OtherRowChange) -> str:
+def _details(change: ChangedRow) -> str:
     cells = sorted(change.cells, key=lambda cell: cell.cell)
     if change.sign == "~":
         return ", ".join(map(_changed_cell, cells))

@@ -6,12 +6,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from typing import Optional
 
 from ...._base.ovsdb.changes import Changes, Operation, uuids_in
 from ...._base.ovsdb.client import Client
 from ...._base.ovsdb.query import Query, including
 from ...._base.ovsdb.view import View
-from ...._ovn.network.read import COLUMNS
 from ...._ovn.network.row_marks import subnet_marks, uplink_marks
 from ...._ovn.network.rows import NetworkRow, NetworkRows
 from ...._ovn.tables.columns import OWNER_KEY
@@ -43,16 +43,22 @@ def has_marks_of_a_network(client: Client, owner: str, operations: list[Operatio
     return False
 
 
-def read_before_and_after(client: Client, network: str, operations: list[Operation]) -> tuple[NetworkRows, NetworkRows]:
-    """Return the rows of a network before and after some operations, which must not have been sent yet."""
+def read_before_and_after(
+    client: Client, network: str, operations: list[Operation], also: Optional[Mapping[str, list[str]]] = None
+) -> tuple[NetworkRows, NetworkRows]:
+    """Return the rows of an owner before and after some operations, which must not have been sent yet.
+
+    :param also: the uuids of further rows, by table.
+    """
     changes = Changes(client.schema, operations)
     after = View(client, {table: _columns(table) for table in BY_TABLE}, changes)
     before = after.before()
     old_rows = _own_and_written(before, network, changes)
     new_rows = _own_and_written(after, network, changes)
     attached = _attached_uuids([*old_rows.values(), *new_rows.values()])
-    old_rows.update(_get(before, attached))
-    new_rows.update(_get(after, attached))
+    for uuids in (attached, also or {}):
+        old_rows.update(_get(before, uuids))
+        new_rows.update(_get(after, uuids))
     return _with_children(before, network, old_rows), _with_children(after, network, new_rows)
 
 
@@ -68,7 +74,8 @@ def _columns(table: str) -> list[str]:
 
 
 def _own_and_written(view: View, network: str, changes: Changes) -> dict[str, NetworkRow]:
-    uuids = dict(zip(COLUMNS, view.search_uuids(*(_owned(table, network) for table in COLUMNS))))
+    tables = [table for table, kind in BY_TABLE.items() if kind.has_owner and view.schema.has(table, "external_ids")]
+    uuids = dict(zip(tables, view.search_uuids(*(_owned(table, network) for table in tables))))
     for table in sorted(changes.tables & BY_TABLE.keys()):
         uuids[table] = [*uuids.get(table, ()), *changes.written(table), *changes.deleted(table)]
     return _get(view, uuids)

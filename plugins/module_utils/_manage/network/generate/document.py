@@ -23,7 +23,7 @@ class SourcedDocument:
         self._keys: dict[int, str] = {}
         self._additions: dict[int, list[str]] = {}  # the places in `document` that add to a row
         self._raw_rows: set[int] = set()  # those that only `document` has
-        self._with_raw_values: set[int] = set()
+        self._raw_parts: dict[int, Row] = {}  # the options that `document` adds to a row
         self._canonical: dict[int, Any] = {}  # keeps the values alive, so that their ids stay unique
 
     def of(self, key: str, row: Row) -> Row:
@@ -60,7 +60,13 @@ class SourcedDocument:
 
     def has_raw_values(self, row: Row) -> bool:
         """Whether `document` gives a row more than its name and its ports."""
-        return id(row) in self._with_raw_values
+        return bool(self._raw_parts.get(id(row), {}).keys() - {"name", "ports"})
+
+    def raw_part(self, row: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the options that `document` adds to a row, or the row itself if only `document` has it."""
+        if id(row) in self._raw_rows:
+            return row
+        return self._raw_parts.get(id(row), {})
 
     def merge(self, raw: Mapping[str, Any]) -> None:
         """Add raw rows. One with the name of a row of the network adds to this row."""
@@ -73,6 +79,8 @@ class SourcedDocument:
                 target[option] = self._merged_rows(listed(old), value, f"{path}.{option}")
             else:
                 target[option] = _merged_value(old, value)
+                if isinstance(value, dict) and old is None:  # it can be a single row, such as an ACL's sample
+                    self._raw_rows.add(id(value))
 
     def _merged_rows(self, rows: list[Any], raw_rows: list[Row], path: str) -> list[Any]:
         by_name = {row["name"]: row for row in rows if isinstance(row, dict) and row.get("name")}
@@ -85,8 +93,9 @@ class SourcedDocument:
                 rows.append(row)
             else:
                 self._additions.setdefault(id(row), []).append(place)
-            if raw_row.keys() - {"name", "ports"}:
-                self._with_raw_values.add(id(row))
+            part = self._raw_parts.setdefault(id(row), {})
+            for option, value in raw_row.items():
+                part[option] = _merged_value(part.get(option), value)
             self._merge(row, raw_row, place)
         return rows
 

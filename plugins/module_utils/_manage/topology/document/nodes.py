@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import difflib
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain
 from typing import Any, Callable, NamedTuple, Optional
@@ -52,6 +52,7 @@ class Node:
     :param suspects: invalid values, which only an existing row can have.
     :param written: the row as the document has it, without references that other rows list; `None` if only those refer
         to it.
+    :param given: the dictionary from which it was converted.
     :param duplicate_of: an earlier inline row of the same parent with the same identity.
     :param own: the row belongs to the owner of the document, or will after the change.
     :param exact: `desired` and `branches` also have what resets the existing row.
@@ -64,6 +65,7 @@ class Node:
         "desired",
         "duplicate_of",
         "exact",
+        "given",
         "kind",
         "own",
         "parent",
@@ -86,6 +88,7 @@ class Node:
         self.suspects = suspects
         self.desired = desired
         self.written: Optional[Desired] = desired
+        self.given: Mapping[str, Any] = _NOTHING
         self.path = path
         self.branches = self._branches = branches
         self.parent: Optional[Node] = None
@@ -417,6 +420,7 @@ def _node(kind: Kind, given: Any, path: str, problems: Problems, by_uuid: bool) 
         _identify(node, given, given, problems)
     else:
         node = _RowConverter(kind, given, path, problems).convert(by_uuid)
+    node.given = given
     return node if problems.count == earlier_errors else None
 
 

@@ -21,6 +21,7 @@ from ...rows.names import names_of
 from ...rows.other_owners import is_made_by_program, is_marked
 from ...rows.stored import canonical_or_raw, columns_of
 from ..document.kinds import BY_TABLE, DYNAMIC_ADDRESSES, ROOTS, UUID, Branch, Kind
+from ..ownership import hashes
 
 Document = dict[str, Any]
 Values = dict[str, Any]  # a row's native values by column
@@ -153,6 +154,8 @@ class Export:
 
         The export of one owner does not read the ports of all others.
         """
+        if table == hashes.TABLE:
+            return [hashes.OTHER_ROWS]
         if self._owner is None or table != _PORTS or len(self._also) > MANY_UUIDS:
             return [()]
         return [

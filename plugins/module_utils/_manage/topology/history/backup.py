@@ -8,9 +8,7 @@ It is a document with which `exact` restores the owner's rows, and the values th
 
 from __future__ import annotations
 
-import hashlib
-import json
-from collections.abc import Container, Iterator
+from collections.abc import Container
 from dataclasses import replace
 from typing import Any, Optional
 
@@ -21,10 +19,11 @@ from ...._ovn.tables.declare import Column
 from ...rows.desired import Desired, declared
 from ..document.diff import RowChange
 from ..document.kinds import Branch, Kind
-from ..document.nodes import BACKUP, Node, walk
+from ..document.nodes import BACKUP, walk
 from ..export.document import Document, Export, Values
 from ..ownership.claims import Claims, is_key_of_others, listed
 from ..ownership.footprint import footprint_of
+from ..ownership.hashes import read_hash_row
 from ..planner.owned_rows import changed_nodes
 from ..planner.plan import TreePlan
 
@@ -35,6 +34,7 @@ def backup(client: Client, plan: TreePlan) -> Document:
     owner = str(ownership.owner)
     claims = plan.journal.claims(owner) | plan.claims
     export = _Backup(client, owner, plan, claims, ownership.adopt)
+    hashes = read_hash_row(client, owner).hashes
     about = {
         "owner": owner,
         "site": plan.journal.site._asdict(),
@@ -44,7 +44,7 @@ def backup(client: Client, plan: TreePlan) -> Document:
         "borrowed": sorted(export.borrowed),
         "unset": _unset_columns(plan, export.borrowed),
         "footprint": footprint_of(plan.changes)._asdict(),
-        "wanted": [row_hash(node) for node in written_rows(plan)],
+        "hashes": hashes.keys if hashes else {},
     }
     return {BACKUP: about, **export.document()}
 
@@ -233,16 +233,3 @@ def _differs(column: Column, change: RowChange) -> bool:
 
 def _without(keys: dict[str, Any], omitted: set[str]) -> dict[str, Any]:
     return {key: value for key, value in keys.items() if key not in omitted}
-
-
-def written_rows(plan: TreePlan) -> Iterator[Node]:
-    """Yield the rows that the document contains."""
-    for root in plan.nodes:
-        yield from (node for node in root.walk() if node.written)
-
-
-def row_hash(node: Node) -> str:
-    """Return a hash of a row as the document wants it."""
-    written = node.written.columns if node.written else {}
-    text = json.dumps([node.where, written], sort_keys=True, default=str)
-    return hashlib.sha256(text.encode()).hexdigest()[:12]

@@ -124,6 +124,7 @@ class Record:
             yield from journal.set_latest(owner, self.id, alone=plan.ownership.prune or self._backup is not None)
             if not journal.has(self.id):
                 yield from journal.add(self.id, self._entry)
+                yield from self.reviewed.summary.operations
         yield from journal.set_repository(owner, self._repository_after(plan, journal.repository(owner)))
         yield from journal.set_source(owner, self._source_after(plan, owner))
 

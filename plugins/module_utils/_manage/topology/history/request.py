@@ -18,6 +18,7 @@ from ..ownership.source import Source
 from ..planner.plan import TreePlan
 from .backup_files import Backups
 from .interruption import Interruption
+from .summary import Summary
 
 LONGEST = {"user": 200, "comment": 1000, "repository": 200}
 
@@ -36,7 +37,7 @@ class ChangeRequest:
     :param undone: the id of the change that this one rolls back. It must still be the owner's last one.
     :param run: identifies the changes of several owners that are written together.
     :param gate: gets the warnings about the change before it is written. Nothing stops the restore of a backup.
-    :param summarize: returns the lines that tell a plan in the user's words.
+    :param summarize: describes a plan in the user's words.
     :param find_interruptions: returns the running workloads that a plan interrupts.
     :param may_interrupt: the only workloads that the change may interrupt; `None` for no limit.
     :param checks_unchanged: whether to look for address conflicts if the plan has no change.
@@ -53,7 +54,7 @@ class ChangeRequest:
     undone: Optional[str] = None
     run: Optional[str] = None
     gate: Optional[Gate] = None
-    summarize: Optional[Callable[[Client, TreePlan], list[str]]] = None
+    summarize: Optional[Callable[[Client, TreePlan], Summary]] = None
     find_interruptions: Optional[Callable[[Client, TreePlan], list[Interruption]]] = None
     may_interrupt: Optional[Collection[str]] = None
     checks_unchanged: bool = True

@@ -18,6 +18,7 @@ from ..planner.plan import TreePlan
 from .interruption import Interruption, WouldInterrupt, confirmation, interruption_lines
 from .request import ChangeRequest
 from .site import other_site_warnings
+from .summary import Summary
 
 
 class Review(NamedTuple):
@@ -27,7 +28,7 @@ class Review(NamedTuple):
     """
 
     digest: str = ""
-    summary: Sequence[str] = ()
+    summary: Summary = Summary()
     warnings: Sequence[Diagnostic] = ()
     interruptions: Sequence[Interruption] = ()
 
@@ -45,7 +46,7 @@ def review_plan(client: Client, plan: TreePlan, request: ChangeRequest) -> Revie
         request.gate([*plan.effects, *plan.current.warnings, *warnings])
     interruptions = request.find_interruptions(client, plan) if request.find_interruptions else []
     _check_interruptions(interruptions, request)
-    summary = request.summarize(client, plan) if request.summarize else []
+    summary = request.summarize(client, plan) if request.summarize else Summary()
     return Review(its_digest, summary, warnings, interruptions)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple, Optional
+from typing import Any, Callable, NamedTuple, Optional
 
 from ...._base.errors import InvalidValue
 from ...._ovn.network.row_marks import subnet_marks
@@ -27,7 +27,8 @@ class Restored(NamedTuple):
     :param borrowed: the uuids of the rows of others in which its change has set values.
     :param unset: the columns of these rows that had no value, by uuid.
     :param is_network: the module `network` has made its rows.
-    :param site: where it was made. This, `repository` and `footprint` can be missing in the file.
+    :param site: where it was made. This, `repository`, `footprint` and `hashes` can be missing in the file.
+    :param hashes: the keys of the owner's hash row at its time.
     """
 
     owner: str
@@ -39,6 +40,7 @@ class Restored(NamedTuple):
     site: Optional[SiteId]
     repository: Optional[str]
     footprint: Optional[Footprint]
+    hashes: Mapping[str, str]
 
 
 @dataclass(frozen=True)
@@ -68,6 +70,8 @@ class Ownership:
     :param open_sets: the names of the peers' address sets in which the owner keeps its public addresses.
     :param refuses_unlisted_rows: the task does not say whether the owner's rows stay that the document omits.
     :param refuses_unlisted_entries: the same for the entries of `vips` and `records`.
+    :param users_part: returns the options that the user has written in a row of the document. That is the row itself,
+        unless a program has generated the row.
     :param wording: how messages name the rows and the task.
     """
 
@@ -93,6 +97,7 @@ class Ownership:
     open_sets: frozenset[str] = frozenset()
     refuses_unlisted_rows: bool = False
     refuses_unlisted_entries: bool = False
+    users_part: Callable[[Mapping[str, Any]], Mapping[str, Any]] = field(default=lambda row: row)
     wording: Wording = field(default_factory=Wording)
 
     @property
@@ -183,6 +188,7 @@ def _restored(document: Mapping[str, Any]) -> Restored:
             site=SiteId(**backup["site"]) if "site" in backup else None,
             repository=str(backup["repository"]) if backup.get("repository") else None,
             footprint=Footprint(**backup["footprint"]) if "footprint" in backup else None,
+            hashes={str(key): str(value) for key, value in dict(backup.get("hashes", {})).items()},
         )
     except (KeyError, TypeError, ValueError):
         raise InvalidValue(

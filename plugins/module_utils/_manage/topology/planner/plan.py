@@ -71,6 +71,7 @@ class TreePlan:
     # removed inline rows: uuid of the parent, column, uuid of the row
     dropped: set[tuple[str, str, str]] = field(default_factory=set)
     taken: set[str] = field(default_factory=set)  # inline rows that a parent holds
+    symbols: dict[int, Named] = field(default_factory=dict)  # the symbolic uuids of new rows, by the id of the node
     owned: int = 0  # with prune, the number of rows that the owner had before the task
 
     @property
@@ -104,7 +105,6 @@ class TreePlanner:
         self.rivalries: list[Rivalry] = []
         self.compare = RowComparison(plan.current, schema)
         self._literally = RowComparison(plan.current, schema, literal=True)
-        self._symbols: dict[int, Named] = {}  # the symbolic uuids of new rows, by node
         self._shared: dict[tuple[Any, ...], Wire] = {}
 
     def rows(self, kinds: Kinds) -> None:
@@ -112,7 +112,7 @@ class TreePlanner:
         for kind, nodes in kinds.items():
             for node in nodes:
                 if node.row is None:
-                    symbol = self._symbols[id(node)] = Named(f"r{len(self._symbols)}")
+                    symbol = self.plan.symbols[id(node)] = Named(f"r{len(self.plan.symbols)}")
                     for name in node.names:
                         self.current.uuids.setdefault((kind.entity.table, name), symbol)
         for node in self.plan.nodes:
@@ -165,7 +165,7 @@ class TreePlanner:
     def _create(self, node: Node, parent: Optional[dict[str, Any]]) -> str:
         """Plan a new row and all rows below it, and return its symbolic uuid."""
         entity = node.kind.entity
-        symbol = self._symbols[id(node)]
+        symbol = self.plan.symbols[id(node)]
         self._refuse_newer(node, node.desired, None)
         desired = completed(node.desired, None, self.current.warnings)
         values = self._new_values(node, desired, parent)
