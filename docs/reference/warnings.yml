@@ -254,9 +254,6 @@
       meaning: The owner's rows contain rows without an owner.
 - title: Networks
   codes:
-    address_means_subnet:
-      level: inform
-      meaning: A rule has a host address with a prefix length, which stands for the whole subnet.
     addresses_not_routed_by_host:
       level: inform
       meaning: A host with a routed uplink does not route some of the network's addresses.
@@ -273,14 +270,11 @@
       level: inform
       meaning: This OVN release does not answer DNS queries with EDNS.
     exception_without_effect:
-      level: inform
+      level: error
       meaning: An `except` entry does not have the intended effect.
     floating_ip_hides_routed_address:
       level: inform
       meaning: External clients cannot use the routed address of a workload with a floating IP.
-    flooded_packets_rejected:
-      level: inform
-      meaning: A workload without port security makes OVN reject the packets of its neighbors.
     snat_ports_taken:
       level: inform
       meaning: The forwards and load balancers at the router's address leave no wide range of ports for outgoing connections.
@@ -298,10 +292,7 @@
       meaning: A workload that is reachable from outside its network would lose its protection, because its `groups` key was deleted.
     listener_unusable:
       level: inform
-      meaning: The rules let no client use a load balancer or forward.
-    load_balancer_not_allowed:
-      level: inform
-      meaning: A rule does not allow the load balancer or forward that it seems to allow.
+      meaning: The rules block a load balancer or forward for all clients, for clients that they seem to allow, or for only some backends.
     mtu_lowered:
       level: inform
       meaning: The tunnels of a chassis lower the MTU of a subnet.
@@ -321,26 +312,20 @@
     rule_misses_alias:
       level: inform
       meaning: A rule covers a workload's own address, but not its floating IP, a shared address, or an address that its guest chooses.
-    rule_misses_ip_version:
-      level: inform
-      meaning: A rule names the addresses of only one IP version.
     rule_misses_unknown_addresses:
       level: stop
       meaning: A deny rule, or the `except` of an allow rule, names a guest that can use addresses which OVN does not know.
     rule_names_load_balancer_as_source:
-      level: inform
+      level: error
       meaning: An ingress rule names a load balancer, which is never the source.
     rule_redundant:
       level: inform
       meaning: A group has the same rule for all addresses.
     rule_unusable:
       level: inform
-      meaning: An allow rule for groups, subnets or workloads lets none of them connect.
-    some_backends_blocked:
-      level: inform
-      meaning: A client reaches only some backends of a load balancer.
+      meaning: An allow rule lets nothing connect, because of a deny rule or the other end's rules.
     unmatched_without_groups:
-      level: inform
+      level: error
       meaning: "`unmatched` is set, but no workload has a security group."
 - title: Peers
   codes:

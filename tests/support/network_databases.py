@@ -11,7 +11,7 @@ from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
 
 UPLINK = {"network": "public", "gateway": "192.0.2.254/24", "addresses": "192.0.2.10-192.0.2.99", "dns": ["192.0.2.53"]}
-UNUSABLE = ("listener_unusable", "some_backends_blocked", "rule_unusable")
+UNUSABLE = ("listener_unusable", "rule_unusable")
 DUAL_UPLINK = {
     **UPLINK,
     "gateway": ["192.0.2.254/24", "2001:db8::1/64"],
@@ -95,8 +95,10 @@ class Networks:
         if "EDNS" not in warns:  # every network gets this warning on OVN 23.03
             usual.append("dns_without_edns")
         # Many tests have rules that are not meant to work. The judge in meaning/ tests these warnings.
-        usual += UNUSABLE
-        found = warning_texts(result, without=usual)
+        unusable = set(warning_texts(result, without=usual)) - set(warning_texts(result, without=[*usual, *UNUSABLE]))
+        found = [
+            text for text in warning_texts(result, without=usual) if text not in unusable or (warns and warns in text)
+        ]
         assert [warns in text for text in found] == [True] * bool(warns), found
         return result
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 INFORM = [
     "accepted_code_unknown",
-    "address_means_subnet",
     "address_not_in_port_security",
     "address_of_other_owner",
     "address_outside_dhcp_options",
@@ -57,7 +56,6 @@ INFORM = [
     "even_cluster_size",
     "evpn_mac_announced_twice",
     "evpn_vni_not_announced",
-    "exception_without_effect",
     "existing_row_invalid",
     "export_not_recreatable",
     "export_omits_rows",
@@ -65,7 +63,6 @@ INFORM = [
     "filter_not_extended",
     "floating_ip_hides_routed_address",
     "floating_ip_is_router_address",
-    "flooded_packets_rejected",
     "flow_drops_packets",
     "forwarded_port_taken",
     "gateway_without_standby",
@@ -81,7 +78,6 @@ INFORM = [
     "learned_routes_not_compared",
     "listener_elsewhere",
     "listener_unusable",
-    "load_balancer_not_allowed",
     "log_not_committed",
     "mac_aging_bug",
     "manual_edit_undone",
@@ -142,8 +138,6 @@ INFORM = [
     "rows_not_reset",
     "rule_ignored",
     "rule_misses_alias",
-    "rule_misses_ip_version",
-    "rule_names_load_balancer_as_source",
     "rule_redundant",
     "rule_unusable",
     "schema_outdated",
@@ -151,7 +145,6 @@ INFORM = [
     "server_unresponsive",
     "simulated",
     "snat_ports_taken",
-    "some_backends_blocked",
     "southbound_unreadable",
     "spare_down",
     "spoofing_possible",
@@ -172,7 +165,6 @@ INFORM = [
     "unknown_group",
     "unknown_key",
     "unknown_variable",
-    "unmatched_without_groups",
     "unowned_rows_kept",
     "uplink_crowded",
     "uplink_loop",
@@ -208,7 +200,10 @@ STOP = [
 ]
 
 ERROR = [
+    "exception_without_effect",
     "match_crashes_ovn",
+    "rule_names_load_balancer_as_source",
+    "unmatched_without_groups",
 ]
 
 REPEAT = [

@@ -9,13 +9,16 @@ tested_elsewhere:
   contradicting_rules: tests/integration/ovn/match/test_harmful_rules.py
   dns_reply_too_large: tests/integration/manage/network/test_network_choices.py
   drop_rule_skipped: tests/integration/ovn/match/test_harmful_rules.py
+  exception_without_effect: tests/integration/manage/network/test_rule_meaning.py
   groups_omitted: tests/integration/manage/network/test_exposure.py
   health_check_incomplete: tests/integration/manage/rows/test_load_balancer_checks.py
   match_crashes_ovn: tests/integration/ovn/match/test_harmful_rules.py
   match_field_ignored: tests/integration/ovn/match/test_harmful_rules.py
   raw_route_open: tests/integration/manage/network/test_network_choices.py
   rule_misses_unknown_addresses: tests/integration/guides/test_moving_in_guides.py
+  rule_names_load_balancer_as_source: tests/integration/manage/network/test_rule_meaning.py
   similar_row: tests/integration/manage/rows/test_similar_rows.py
+  unmatched_without_groups: tests/integration/manage/network/test_ambiguous_rules.py
 
 site:
   load_balancers:

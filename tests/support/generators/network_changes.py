@@ -80,11 +80,7 @@ def live(remotes: dict[str, Any], name: str, seed: int) -> tuple[dict[str, Any],
     for step in range(STEPS):
         renamed = change(network, chance, f"{name}{step}")
         result = run_module("network", {**remotes, **network}, warnings=True)
-        codes = set(warning_codes(result)) - {
-            *REMOVALS,
-            *UNUSABLE,
-            "load_balancer_not_allowed",
-        }  # true of random backends
+        codes = set(warning_codes(result)) - {*REMOVALS, *UNUSABLE}  # true of random backends
         assert not codes or (step == 0 and codes == {"physical_network_shared"}), result["diagnostics"]
         after = flat(result["addresses"])
         for (kind, entry), words in after.items():

@@ -213,7 +213,8 @@ class _Trial:
         """No connection may work that a warning says nobody can open."""
         for network, result in zip(self._site.networks.values(), self._results, strict=True):
             for record in result.get("diagnostics", ()):
-                if record["code"] in ("listener_unusable", "rule_unusable"):
+                is_about_rule = record["object"].startswith("security_groups.")
+                if record["code"] == ("rule_unusable" if is_about_rule else "listener_unusable"):
                     users = [*self._users_of(network, record)]
                     self.verdicts.add("warning", not users, f"{record}, but this works: {users[:1]}")
 

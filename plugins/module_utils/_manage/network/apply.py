@@ -29,6 +29,7 @@ from ..topology.history.record import Record
 from ..topology.ownership.journal import Journal
 from ..topology.ownership.managed_elsewhere import ColumnKey, places
 from ..topology.ownership.options import Ownership, ownership_of
+from .allocation.address_sets import with_set_versions
 from .allocation.allocate import AddressSpace, AssignedAddresses, choose, choose_gateways
 from .allocation.assigned import assigned_addresses
 from .allocation.chassis import ChassisNetworks, gateways_for, tunnel_mtu
@@ -36,11 +37,12 @@ from .allocation.foreign_rows import ForeignRows, PhysicalSwitch
 from .allocation.peer_links import Peering, read_peering
 from .allocation.subnet_identity import keep_health_check_sources, renamed_switches, with_earlier_gateways
 from .checks.addresses import hidden_routed_addresses, taken_shared_addresses
+from .checks.ambiguous_rules import refuse_ambiguous_rules
 from .checks.external_dhcp import unknown_address_warnings
 from .checks.listeners import crowded_port_warnings, listener_warnings
 from .checks.omitted_groups import omitted_groups
 from .checks.prune_limit import prune_limit
-from .checks.rules import flood_warnings, rule_warnings
+from .checks.rules import rule_warnings
 from .checks.shared_segments import shared_segments
 from .checks.site import (
     chassis_warnings,
@@ -57,6 +59,7 @@ from .generate.document import SourcedDocument
 from .generate.peer_snat import changed_sets_of_peers, new_public_addresses, public_addresses
 from .generate.port_security import keep_port_security
 from .generate.row_names import new_names, repairs
+from .generate.stored_acls import StoredAcls
 from .results import network_results
 from .wording import NetworkWording
 
@@ -155,6 +158,7 @@ class _Attempt:
         journal = Journal(client)
         stored = read_stored_network(client, self.network.name)
         network = self.network = with_earlier_gateways(self.network, stored)
+        network = self.network = with_set_versions(network, client)
         assigned = assigned_addresses(stored)
         keep_health_check_sources(network, stored, assigned)
         limit = prune_limit(network, stored, assigned, self.guards.limit, self.guards.is_absent)
@@ -170,8 +174,10 @@ class _Attempt:
             self.guards.reserved,
             others.relied_on,
         )
+        refuse_ambiguous_rules(network, allocation)
         peering = read_peering(client, network, stored)
         site = self._site_facts(physical, assigned, others, peering)
+        site = site._replace(acls=StoredAcls(acl.values for acl in stored.rows.own("ACL")))
 
         rows = compile_network(network, allocation, site)
         self._keep_switches(rows, renamed_switches(network, stored))
@@ -226,7 +232,6 @@ class _Attempt:
         yield from dns_name_warnings(network, stored)
         yield from large_reply_warnings(network, stored, allocation, site)
         yield from rule_warnings(network, allocation)
-        yield from flood_warnings(network)
         yield from crowded_port_warnings(network, site.release)
         yield from self.peer_warnings
         if network.peers:

@@ -9,46 +9,24 @@ OVN then drops the rest of these connections. Pure.
 
 from __future__ import annotations
 
-import ipaddress
 from collections.abc import Mapping, Sequence
 from itertools import product
-from typing import Any, NamedTuple
 
+from ..._base.address_ranges import AddressRanges
+from ..._ovn.network.rule_records import EndKind, RuleRecord
 from ..._ovn.values import InvalidPolicy
 from .notices import Notices
 
 
-class Traffic(NamedTuple):
-    """The packets of a rule.
-
-    :param ports: ranges of destination ports; empty for all.
-    :param peers: networks, and groups or address sets as dictionaries; empty for all addresses.
-    """
-
-    group: str
-    incoming: bool
-    tracked: bool
-    protocol: str
-    versions: tuple[int, ...]
-    ports: tuple[tuple[int, int], ...]
-    peers: tuple[Any, ...]
-
-    def covers(self, protocol: str, port: int) -> bool:
-        """Whether the rule applies to a destination port."""
-        if self.protocol not in ("any", protocol):
-            return False
-        return not self.ports or any(first <= port <= last for first, last in self.ports)
-
-
-def check_tracking(members: Mapping[str, Sequence[str]], rules: Sequence[Traffic], notices: Notices) -> None:
+def check_tracking(members: Mapping[str, Sequence[str]], rules: Sequence[RuleRecord], notices: Notices) -> None:
     """Refuse rules of one port that take packets from each other.
 
     If that depends on the members of a group, add a notice.
 
     :param members: the ports of each group.
     """
-    untracked_rules = [rule for rule in rules if not rule.tracked]
-    tracked_rules = [rule for rule in rules if rule.tracked]
+    untracked_rules = [rule for rule in rules if not rule.is_stateful]
+    tracked_rules = [rule for rule in rules if rule.is_stateful]
     for untracked, tracked in product(untracked_rules, tracked_rules):
         tracked_ports = set(members[tracked.group])
         shared_ports = [port for port in members[untracked.group] if port in tracked_ports]
@@ -56,16 +34,16 @@ def check_tracking(members: Mapping[str, Sequence[str]], rules: Sequence[Traffic
             _check_peers(untracked, tracked, shared_ports[0], notices)
 
 
-def _check_peers(untracked: Traffic, tracked: Traffic, port: str, notices: Notices) -> None:
+def _check_peers(untracked: RuleRecord, tracked: RuleRecord, port: str, notices: Notices) -> None:
     """Refuse two rules of a port for the same packets if they have an address in common."""
     groups = tracked.group if untracked.group == tracked.group else f"{untracked.group} and {tracked.group}"
-    if _same_peers(untracked.peers, tracked.peers):
+    if _same_peers(untracked, tracked):
         raise InvalidPolicy(
             f"port {port} has rules with stateful=false and others for the same packets, so replies would be dropped",
             option=f"security group {groups}",
             remedy="set stateful to the same value in all rules for these packets",
         )
-    if any(isinstance(peer, dict) for peer in (*untracked.peers, *tracked.peers)):
+    if any(end.kind is not EndKind.ADDRESS for end in untracked.ends | tracked.ends):
         notices.add(
             "stateless_rules_drop_replies",
             "rules with stateful=false and others drop replies if they apply to the same addresses",
@@ -73,30 +51,20 @@ def _check_peers(untracked: Traffic, tracked: Traffic, port: str, notices: Notic
         )
 
 
-def _same_packets(untracked: Traffic, tracked: Traffic) -> bool:
+def _same_packets(untracked: RuleRecord, tracked: RuleRecord) -> bool:
     """Whether the untracked rule takes requests or replies of the tracked one, for some addresses."""
     if set(untracked.versions).isdisjoint(tracked.versions):
         return False
-    if "any" not in (untracked.protocol, tracked.protocol) and untracked.protocol != tracked.protocol:
+    if untracked.protocol and tracked.protocol and untracked.protocol != tracked.protocol:
         return False
-    if untracked.incoming != tracked.incoming:
+    if untracked.is_ingress != tracked.is_ingress:
         return not untracked.ports  # the destination port of a reply is that of the client
-    if not untracked.ports or not tracked.ports:
-        return True
-    pairs = product(untracked.ports, tracked.ports)
-    return any(first <= other_last and other_first <= last for (first, last), (other_first, other_last) in pairs)
+    return untracked.overlaps(tracked)
 
 
-def _same_peers(peers: tuple[Any, ...], other_peers: tuple[Any, ...]) -> bool:
+def _same_peers(rule: RuleRecord, other: RuleRecord) -> bool:
     """Whether two rules certainly have an address in common."""
-    if not peers or not other_peers:
+    if not rule.ends or not other.ends or rule.ends & other.ends:
         return True
-    return any(_overlap(peer, other) for peer, other in product(peers, other_peers))
-
-
-def _overlap(peer: Any, other: Any) -> bool:
-    if isinstance(peer, dict) or isinstance(other, dict):
-        return bool(peer == other)
-    network = ipaddress.ip_network(str(peer), strict=False)
-    other_network = ipaddress.ip_network(str(other), strict=False)
-    return network.version == other_network.version and network.overlaps(other_network)
+    addresses = AddressRanges.of_texts(rule.names_of(EndKind.ADDRESS))
+    return bool(addresses & AddressRanges.of_texts(other.names_of(EndKind.ADDRESS)))

@@ -5,9 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
+from ..values import excerpt, expect
+
+PORT_PROTOCOLS = ("tcp", "udp", "sctp")
+ICMP_PROTOCOLS = ("icmp", "icmp6")
 # The protocols without ports, by the names that OpenStack uses.
 PROTOCOL_NUMBERS = {
     "ah": 51,
@@ -26,17 +29,18 @@ PROTOCOL_NUMBERS = {
     "vrrp": 112,
 }
 _ALIASES = {"icmpv6": "icmp6", "ipv6-icmp": "icmp6", "1": "icmp", "6": "tcp", "17": "udp", "58": "icmp6", "132": "sctp"}
+_HEADERS = (0, 43, 44, 60)  # of IPv6: Open vSwitch looks for the protocol behind them
 
 
-def has_icmp_fields(rule: Mapping[str, Any]) -> bool:
-    """Whether a rule names an ICMP type or code."""
-    return "type" in rule or "code" in rule
-
-
-def protocol_name(rule: Mapping[str, Any]) -> str:
-    """Return the protocol: a name of OVN, any, or a number."""
-    name = str(rule.get("protocol", "any")).lower()
-    name = _ALIASES.get(name, str(PROTOCOL_NUMBERS.get(name, name)))
-    if name == "icmp" and rule.get("family") == "ipv6" and has_icmp_fields(rule):
-        return "icmp6"  # ICMP for IPv6 is a protocol of its own, with other types
-    return name
+def read_protocol(given: Any, place: str) -> str:
+    """Return a protocol as a name of OVN or a number; it is empty for all protocols."""
+    name = str(given).lower()
+    name = str(PROTOCOL_NUMBERS.get(name, name))
+    is_number = name.isascii() and name.isdigit() and len(name) <= 3 and int(name) < 256 and int(name) not in _HEADERS
+    if is_number:
+        name = str(int(name))
+    name = _ALIASES.get(name, name)
+    names = ("any", *PORT_PROTOCOLS, *ICMP_PROTOCOLS)
+    problem = f"{excerpt(given)} must be one of {', '.join((*names, *PROTOCOL_NUMBERS))}, or a number"
+    expect(is_number or name in names, place, problem)
+    return "" if name == "any" else name

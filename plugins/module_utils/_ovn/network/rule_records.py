@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Read the rule of a security group from its ACL. Pure."""
+"""The rule of a security group, and how to read it from its ACL. Pure."""
 
 from __future__ import annotations
 
@@ -83,6 +83,59 @@ class RuleRecord(NamedTuple):
     def names_internet(self) -> bool:
         """Whether its `from` or `to` has `internet`."""
         return any(end.kind is EndKind.INTERNET for end in self.ends)
+
+    @property
+    def remote_key(self) -> str:
+        """The key that names the other end."""
+        return "from" if self.is_ingress else "to"
+
+    @property
+    def has_icmp_fields(self) -> bool:
+        """Whether it names an ICMP type or code."""
+        return self.icmp_type is not None or self.icmp_code is not None
+
+    @property
+    def versions(self) -> tuple[int, ...]:
+        """The IP versions that its family and protocol permit."""
+        if self.family:
+            return (self.family,)
+        if self.protocol == "icmp6":
+            return (6,)
+        if self.has_icmp_fields:
+            return (4,)
+        return (4, 6)
+
+    def names_of(self, kind: EndKind) -> list[str]:
+        """Return the entries of one kind in its `from` or `to`, sorted."""
+        return sorted(end.name for end in self.ends if end.kind is kind)
+
+    def covers(self, protocol: str, port: int) -> bool:
+        """Whether it applies to a destination port."""
+        if self.protocol not in ("", protocol):
+            return False
+        return not self.ports or any(first <= port <= last for first, last in self.ports)
+
+    def includes(self, other: RuleRecord) -> bool:
+        """Whether it has the direction, the protocols and all ports of another rule. Addresses do not count."""
+        if self.is_ingress != other.is_ingress:
+            return False
+        is_any_icmp = self.protocol == "icmp" and not self.has_icmp_fields
+        if self.protocol not in ("", other.protocol) and not (is_any_icmp and other.protocol == "icmp6"):
+            return False
+        if self.icmp_type not in (None, other.icmp_type) or self.icmp_code not in (None, other.icmp_code):
+            return False
+        if not self.ports or not other.ports:
+            return not self.ports
+        return all(any(first <= start and end <= last for first, last in self.ports) for start, end in other.ports)
+
+    def overlaps(self, other: RuleRecord) -> bool:
+        """Whether two rules can have a protocol and a port in common. Directions and addresses do not count."""
+        protocols = {self.protocol, other.protocol} - {""}
+        if len(protocols) > 1 and protocols != {"icmp", "icmp6"}:
+            return False
+        if not self.ports or not other.ports:
+            return True
+        return any(first <= end and start <= last for first, last in self.ports for start, end in other.ports)
 
     def without_remarks(self) -> RuleRecord:
         """Return the rule with only the fields that select packets."""

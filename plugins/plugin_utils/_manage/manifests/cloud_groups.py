@@ -13,7 +13,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.notices import Notices
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy, expect, listed
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import InvalidPolicy, expect, listed, network
 
 # The columns of `openstack security group rule list`, by their names in the other commands.
 _COLUMNS = {
@@ -146,7 +146,8 @@ def _openstack_rule(rule: Mapping[str, Any], group: str, notices: Notices) -> li
     if rule.get("remote_group_id"):
         made[_PEERS[direction]] = [{"group": str(rule["remote_group_id"])}]
     elif rule.get("remote_ip_prefix"):
-        made[_PEERS[direction]] = [rule["remote_ip_prefix"]]
+        # OpenStack stores a prefix with host bits as it was written, and applies it to the whole subnet.
+        made[_PEERS[direction]] = [str(network(rule["remote_ip_prefix"], place))]
     return [made]
 
 
@@ -219,8 +220,11 @@ def _aws_peers(permission: Mapping[str, Any], family: str | None, group: str) ->
         expect(all(entry.get(name) for entry in entries), place, f"{name} is missing")
         return [entry[name] for entry in entries]
 
-    ipv4 = values("IpRanges", "CidrIp")
-    ipv6 = values("Ipv6Ranges", "CidrIpv6")
+    def networks(key: str, name: str) -> list[Any]:
+        return [str(network(cidr, f"security group {group}: {key}")) for cidr in values(key, name)]
+
+    ipv4 = networks("IpRanges", "CidrIp")
+    ipv6 = networks("Ipv6Ranges", "CidrIpv6")
     groups = [{"group": identity} for identity in values("UserIdGroupPairs", "GroupId")]
     if family == "ipv4":
         return ipv4 + groups

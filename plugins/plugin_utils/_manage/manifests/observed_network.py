@@ -13,8 +13,13 @@ from typing import Any
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.model import DesiredNetwork
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups.text import Row
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_marks import record_of
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import expect, mapping
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.mistakes import Mistakes
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_parser import (
+    RuleParser,
+    RulePlace,
+    RuleSyntax,
+)
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.values import expect, listed, mapping
 
 from .observed import security_groups, validate
 
@@ -36,11 +41,12 @@ def network_groups(record: Any, definition: Any) -> dict[str, list[Row]]:
             for sender, receiver in product(*(_named_or_addresses(end, grouped, record) for end in ends)):
                 connections.append({**connection, "from": sender, "to": receiver})
 
-    groups = {group: [dict(rule.written) for rule in rules] for group, rules in network.rules.items()}
+    groups = {str(group): listed(rules) for group, rules in definition["security_groups"].items()}
     for group, proposal in security_groups({"connections": connections}, ports).items():
-        existing = {record_of(group, rule).without_remarks() for rule in groups[group]}
+        existing = {rule.record.without_remarks() for rule in network.rules[group]}
+        parser = RuleParser(RulePlace(group), Mistakes(), RuleSyntax())
         groups[group] += [
-            rule for rule in proposal["rules"] if record_of(group, rule).without_remarks() not in existing
+            rule for rule in proposal["rules"] if parser.parse(rule, group).without_remarks() not in existing
         ]
     return groups
 

@@ -120,17 +120,28 @@ def test_suggested_rules_work(site: Networks) -> None:
         ([{"except": [SQL, ROUTER], "stateful": False}], ""),
         ([{"protocol": "tcp", "ports": [5432], "except": SQL}], ""),
         ([{"to": SQL}, {"action": "drop", "to": {"workload": "db-2"}}], ""),
-        ([{}, {"action": "drop", "to": "10.2.0.0/24", "except": SQL}], "add {workload: [db-1, db-2]} to except"),
-        ([{}, {"action": "drop", "to": "10.2.0.0/24", "except": ROUTER}], "add {workload: [db-1]} to except"),
-        ([{}, {"action": "drop", "to": "10.2.0.0/24", "except": FLOATING}], "add {workload: db-1} to except"),
         ([{}, {"action": "drop", "to": "10.2.0.0/24", "except": [SQL, {"workload": "db-[1:2]"}]}], ""),
-        ([{"direction": "ingress", "from": SQL}], "keeps the client's address"),
         ([{"to": [{"workload": "db-1"}, FLOATING]}], ""),
     ],
 )
 def test_warnings_of_each_run(site: Networks, rules: list[Options], warning: str) -> None:
     for _run in range(2):
         site.apply(network({"app": rules}, floating_ip=FLOATING), warns=warning)
+
+
+@pytest.mark.parametrize(
+    ("excepted", "backends"), [(SQL, "[db-1, db-2]"), (ROUTER, "[db-1]"), (FLOATING, "db-1")], ids=str
+)
+def test_exception_for_an_address_whose_workloads_stay_denied(site: Networks, excepted: str, backends: str) -> None:
+    definition = network(
+        {"app": [{}, {"action": "drop", "to": "10.2.0.0/24", "except": excepted}]}, floating_ip=FLOATING
+    )
+    site.refused(definition, "exception_without_effect", f"add {{workload: {backends}}} to except")
+
+
+def test_load_balancer_as_a_source(site: Networks) -> None:
+    definition = network({"app": [{"direction": "ingress", "from": SQL}]})
+    site.refused(definition, "rule_names_load_balancer_as_source", "keeps the client's address")
 
 
 @pytest.mark.parametrize(
@@ -162,5 +173,7 @@ def test_load_balancer_of_a_peer(site: Networks, rule: Options, warning: str) ->
         "security_groups": {"app": [{"direction": "egress", **rule}]},
         "peers": {"shop": {"cidr": "10.2.0.0/16", "load_balancers": "sql"}},
     }
-    result = run_module("network", {**site.remotes, **crm}, warnings=True)
-    assert warning in warning_texts(result)[0]
+    if "except" in rule:
+        site.refused(crm, "exception_without_effect", warning)
+    else:
+        assert warning in warning_texts(run_module("network", {**site.remotes, **crm}, warnings=True))[0]

@@ -42,7 +42,7 @@ def warnings(site: Networks, **keys: Any) -> list[tuple[str, str]]:
             INTERNAL,
             [{**EGRESS, "to": {"workload": "db-1"}}],
             [INGRESS],
-            [("some_backends_blocked", "load_balancers.sql")],
+            [("listener_unusable", "load_balancers.sql")],
         ),
         (INTERNAL, [EGRESS, {**EGRESS, "action": "drop", "except": {"group": "db"}}], [INGRESS], []),
         ({}, [EGRESS], [{**INGRESS, "from": {"group": "app"}}], []),
@@ -92,15 +92,6 @@ def test_running_guest_that_had_the_whole_subnet(site: Networks) -> None:
     assert [entry["code"] for entry in result["interruptions"]] == ["further_addresses"]
 
 
-@pytest.mark.parametrize("key", ["from", "except"])
-def test_host_bits_in_a_rule(site: Networks, key: str) -> None:
-    found = warnings(site, security_groups={"db": [{**INGRESS, key: "203.0.113.7/2"}]})
-    assert found == [("address_means_subnet", f"security_groups.db[0].{key}")]
-    matches = {acl["match"] for acl in site.nb.rows("ACL")}
-    assert not warnings(site, security_groups={"db": [{**INGRESS, key: "192.0.0.0/2"}]})
-    assert {acl["match"] for acl in site.nb.rows("ACL")} == matches
-
-
 def test_shared_address_that_a_workload_has(site: Networks) -> None:
     workloads = {"web": {"port_security": ["10.1.0.100"]}, "db": {"address": "10.1.0.100"}}
     assert warnings(site, workloads=workloads) == [("option_without_effect", "workloads.web.port_security")]
@@ -123,11 +114,3 @@ def test_version_that_the_uplink_lacks_opens_nothing(site: Networks) -> None:
     subnets = {"main": {"cidr": ["10.1.0.0/24", "fd00:1::/64"]}}
     warnings(site, subnets=subnets, workloads={"web-1": {}})
     assert not warnings(site, subnets=subnets, workloads={"web-1": {}, "web-2": {}})
-
-
-@pytest.mark.parametrize("action", ["reject", "drop"])
-def test_flooded_port_in_a_physical_subnet(site: Networks, action: str) -> None:
-    subnets = {"main": {"cidr": "10.1.0.0/24", "physical": "public", "vlan": 7, "addresses": "10.1.0.0/24"}}
-    workloads = {"bridge": {"groups": ["db"], "port_security": False}}
-    found = warnings(site, subnets=subnets, workloads=workloads, unmatched={"action": action})
-    assert found == [("flooded_packets_rejected", "workloads.bridge.port_security")] * (action == "reject")

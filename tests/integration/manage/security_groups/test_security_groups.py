@@ -33,7 +33,7 @@ GROUPS = {
             {"direction": "ingress", "protocol": "icmp", "type": 8, "from": {"group": "monitoring"}},
             {"direction": "egress", "protocol": "tcp", "ports": 5432, "to": {"group": "databases"}},
             {"direction": "egress", "protocol": "udp", "ports": 53, "to": ["10.2.0.0/24", "2001:db8:2::/64"]},
-            {"direction": "egress", "to": {"address_set": "partners"}},
+            {"direction": "egress", "to": {"address_set": "partners"}, "family": "ipv4"},
         ],
     },
     "databases": {

@@ -102,7 +102,7 @@ def _site(directory: Path) -> Iterator[Site]:
 
 def _create(site: Site, network: Result) -> Result:
     remotes = {"remotes": site.nb.remotes, "sb_remotes": site.sb.remotes}
-    return run_module("network", {**network, **remotes, "wait": "sb", "accept_warnings": ["some_backends_blocked"]})
+    return run_module("network", {**network, **remotes, "wait": "sb", "accept_warnings": ["listener_unusable"]})
 
 
 def _on(site: Site) -> Result:

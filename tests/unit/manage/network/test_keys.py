@@ -16,8 +16,7 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition import keys
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import read_network
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.security_groups import security_groups
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_marks import KIND_OF_KEY
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.network.rule_parser import KIND_OF_KEY, RuleSyntax
 from ansible_collections.northbound.ovn.tests.support.generators.definitions import random_definition
 from ansible_collections.northbound.ovn.tests.support.generators.network_edits import PATHS
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
@@ -95,7 +94,7 @@ def test_generated_files_are_current() -> None:
 def test_nothing_is_left_undeclared() -> None:
     assert set(SECTIONS) == set(keys.Section.__subclasses__())
     assert set(keys.EndKeys.by_name) == set(KIND_OF_KEY)
-    assert set(keys.RuleKeys.by_name) == {*security_groups._RULE, "action", "except"}
+    assert set(keys.RuleKeys.by_name) == RuleSyntax().keys
 
 
 @pytest.mark.parametrize("section", SECTIONS)

@@ -48,12 +48,12 @@ def with_peer(**keys: Any) -> dict[str, Any]:
 RULE = "security_groups.web[0]"
 WRONG = [
     (with_rule(action="deny"), f"{RULE}.action", "must be one of allow, drop, reject"),
-    (with_rule(action=None), f"{RULE}.action", "must be one of"),
+    (with_rule(action=None), f"{RULE}.action", "has no value"),
     (with_rule(actoin="drop"), RULE, "is not one of action,"),
     (with_rule(action="drop", stateful=False), f"{RULE}.stateful", "has no effect"),
-    (with_rule(action="drop", to=None), f"{RULE}.to", "must not be empty"),
+    (with_rule(action="drop", to=[]), f"{RULE}.to", "must not be empty"),
     (with_rule(action="drop", from_="internet"), f"{RULE}.from", "has to instead"),
-    (with_rule(action="drop", to={"group": "crm/pg"}), RULE, "others decide those of a group of crm"),
+    (with_rule(action="drop", to={"group": "crm/pg"}), f"{RULE}.to", "others decide those of a group of crm"),
     (with_rule(action="drop", to={"address_set": "bad"}), f"{RULE}.to", "the address set 'bad'"),
     (with_rule(except_={"group": "crm/pg"}), f"{RULE}.except", "others decide"),
     (with_rule(except_="db-1"), f"{RULE}.except", "write {workload: db-1}"),
@@ -188,17 +188,6 @@ def test_addresses_of_a_workload(keys: dict[str, Any], named: set[str]) -> None:
         (with_rule(EGRESS, action="drop", to="192.0.2.0/24", except_="192.0.2.53"), None),
         (with_rule(EGRESS, action="drop", to="192.0.2.0/24", protocol="tcp"), None),
         (with_rule(action="drop", to="10.0.0.0/8"), "the groups of web-1 only drop or reject"),
-        (
-            {**with_rule(EGRESS, action="drop", to="10.0.0.0/8"), "subnets": shop(subnets=DUAL)["subnets"]},
-            "names no IPv6",
-        ),
-        (
-            {
-                **with_rule(EGRESS, action="drop", to="10.0.0.0/8", family="ipv4"),
-                "subnets": shop(subnets=DUAL)["subnets"],
-            },
-            None,
-        ),
         (
             {"name": "a", "subnets": DUAL, "workloads": {"x": {}}, "unmatched": {"log": True}},
             "unmatched: has no effect",

@@ -27,7 +27,7 @@ GROUPS = {"sg_a_b": "a-b"}
         ({"from": ["0.0.0.0/0", "fd00::/8"]}, "any protocol from 0.0.0.0/0, fd00::/8"),
         ({"from": ["10.0.0.1", {"group": "a-b"}]}, "any protocol from group a-b, 10.0.0.1"),
         ({"from": {"group": "a-b"}, "family": "ipv4"}, "any protocol (IPv4) from group a-b"),
-        ({"from": {"address_set": "admins"}}, "any protocol from address set admins"),
+        ({"from": {"address_set": "admins"}, "family": "ipv4"}, "any protocol from address set admins"),
         ({"protocol": "udp"}, "udp from anywhere"),
         ({"protocol": "tcp", "ports": ["8000-8010"]}, "tcp 8000-8010 from anywhere"),
         ({"protocol": "sctp", "ports": [80, "1-9", 22]}, "sctp 1-9, 22, 80 from anywhere"),

@@ -15,14 +15,13 @@ from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import version_of_text
 from ...._base.diagnostic import Diagnostic
 from ...._base.text import few
-from ...._ovn.network.rule_marks import any_rule_of, record_of
+from ...._ovn.network.rule_marks import any_rule_of
 from ...._ovn.network.rule_records import RuleRecord
 from ...._ovn.network.stored import StoredNetwork
-from ...security_groups.security_groups import acl_of
+from ...security_groups.rule_acl import acl_of
 from ..allocation.allocate import UPLINK, Allocation
 from ..definition.model import DesiredNetwork, Rule, Workload
 from ..generate.rule_addresses import RuleAddresses
-from .narrowed_deny_rules import covers_traffic
 
 
 def alias_warnings(network: DesiredNetwork, allocation: Allocation, stored: StoredNetwork) -> Iterator[Diagnostic]:
@@ -106,18 +105,17 @@ def _closed(network: DesiredNetwork, addresses: RuleAddresses, rule: Rule) -> Ad
     if rule.denies:
         return addresses.named_by(rule)
     closed = addresses.possible_for(rule)
-    record = record_of(rule.group, rule.written)
     for other in network.rules[rule.group]:
-        if covers_traffic(record_of(other.group, other.written), record):
+        if other.record.includes(rule.record):
             closed -= addresses.named_by(other)
     return closed
 
 
 def _is_stored(network: DesiredNetwork, stored: StoredNetwork, rule: Rule) -> bool:
-    record: Optional[RuleRecord] = record_of(rule.group, rule.written)
+    record: Optional[RuleRecord] = rule.record
     if rule.is_plain:
         port_groups = {group: network.names.security_group(group) for group in network.rules}
-        acl = acl_of(rule.plain_part(), port_groups[rule.group], port_groups)
+        acl = acl_of(rule.plain_part(), port_groups, rule.set_versions)
         record = any_rule_of(acl, port_groups[rule.group], stored.security_groups)
     return rule.group in stored.groups and record in stored.groups[rule.group].rules
 

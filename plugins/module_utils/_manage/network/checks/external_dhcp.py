@@ -11,7 +11,6 @@ from ...._base.address_ranges import AddressRanges
 from ...._base.diagnostic import Diagnostic
 from ...._base.text import few
 from ...._ovn.network.records import OFF
-from ...._ovn.network.rule_marks import record_of
 from ...._ovn.network.rule_records import EndKind, RuleEnd
 from ...._ovn.network.stored import StoredNetwork
 from ..allocation.allocate import Allocation
@@ -29,7 +28,7 @@ def unknown_address_warnings(
     addresses = RuleAddresses(network, allocation)
     remedy = "give the guest fixed addresses, or name its subnet in the rule"
     for rule in network.all_rules():
-        record = record_of(rule.group, rule.written)
+        record = rule.record
         closing, opening = (record.ends, record.excepted) if rule.denies else (record.excepted, record.ends)
         closed = [workload for workload in choosers if _ends_for(workload) & closing]
         if evading := [workload for workload in closed if _evades(workload, rule, addresses)]:

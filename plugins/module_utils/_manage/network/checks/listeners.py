@@ -15,7 +15,6 @@ from itertools import chain, product
 
 from ...._base.diagnostic import Diagnostic
 from ...._ovn.tables.releases import Version
-from ...security_groups.security_groups import traffic_of
 from ..allocation.allocate import Allocation
 from ..allocation.peer_sides import PeerLink
 from ..definition.model import Balancer, DesiredNetwork, Rule
@@ -25,6 +24,7 @@ from ..generate.excepted_listeners import leaking_ports
 from ..generate.listeners import EgressRule, Listener, Senders, own_listeners, peer_listeners, senders_of
 from ..generate.rule_addresses import RuleAddresses
 from ..generate.snat_ports import FEWEST_PORTS, free_ports, listeners_at_risk
+from .rules import canceled_rule_warnings
 from .unusable import Usability
 
 
@@ -48,7 +48,8 @@ def listener_warnings(
     usability = Usability(network, allocation)
     balancers = {(balancer.key, balancer.protocol): balancer for balancer in network.balancers}
     explained = {key for key, found in advice.items() if found}
-    unusable_rules = list(usability.rule_warnings(explained=_rules_behind(network, explained, warnings)))
+    unusable_rules = list(canceled_rule_warnings(network, allocation))
+    unusable_rules += usability.rule_warnings(_rules_behind(network, explained, [*warnings, *unusable_rules]))
     warned = {warning.object for warning in unusable_rules}
     for listener in own:
         balancer = balancers[listener.key, listener.protocol]
@@ -105,10 +106,10 @@ def _ingress_rules(network: DesiredNetwork, balancer: Balancer) -> set[str]:
     groups = {group for backend in balancer.backends for group in backend.groups}
     keys = set()
     for rule in network.all_rules():
-        if rule.group in groups and rule.is_ingress:
-            traffic = traffic_of(rule.options, rule.group)
-            if any(traffic.covers(balancer.protocol, port) for port in balancer.ports.values()):
-                keys.add(rule.key)
+        if rule.group not in groups or not rule.is_ingress:
+            continue
+        if any(rule.record.covers(balancer.protocol, port) for port in balancer.ports.values()):
+            keys.add(rule.key)
     return keys
 
 
@@ -129,15 +130,15 @@ def _stays_closed(network: DesiredNetwork, senders: Senders, listener: Listener)
             ports = egress.ports_by_backends(listener) - settled
             if ports and egress.rule.remote and not listener.backends - egress.named:
                 yield Diagnostic(
-                    "load_balancer_not_allowed",
+                    "listener_unusable",
                     place,
                     f"does not allow {listener.key} from the physical subnet {senders.subnet.name}, where rules "
                     "see its address",
                     f"add {_rule(listener, ports, json.dumps(listener.address))}, {otherwise}",
                 )
-        elif not egress.traffic.tracked and egress.ports_by_address(listener) - denied:
+        elif not egress.record.is_stateful and egress.ports_by_address(listener) - denied:
             yield Diagnostic(
-                "load_balancer_not_allowed",
+                "listener_unusable",
                 place,
                 f"stateless connections cannot use {listener.key}, because OVN only translates tracked ones",
                 f"remove stateful: false from the rules for these packets in both directions, {otherwise}",
@@ -145,7 +146,7 @@ def _stays_closed(network: DesiredNetwork, senders: Senders, listener: Listener)
         elif ports := _apparently_allowed(egress, listener) - settled:
             working = _rule(listener, {listener.ports[port] for port in ports}, _backends(network, listener))
             yield Diagnostic(
-                "load_balancer_not_allowed",
+                "listener_unusable",
                 place,
                 f"does not allow {listener.key} at {listener.address}, because allow rules see its backends and "
                 "their port",
@@ -157,7 +158,7 @@ def _apparently_allowed(egress: EgressRule, listener: Listener) -> set[int]:
     """Return the listener's own ports that a rule names, at its address or at all its backends."""
     if listener.backends - egress.named:
         return egress.ports_by_address(listener)
-    return {port for port in listener.ports if egress.traffic.covers(listener.protocol, port)}
+    return {port for port in listener.ports if egress.record.covers(listener.protocol, port)}
 
 
 def _open_ports(senders: Senders, listener: Listener) -> set[int]:
@@ -223,13 +224,13 @@ def _closed_backends(network: DesiredNetwork, balancer: Balancer) -> Iterator[Di
     resembling = list(product(PROTOCOLS, {*balancer.ports, *ports}))
     for groups in dict.fromkeys(tuple(backend.groups) for backend in balancer.backends):
         rules = [rule for rule in network.all_rules() if rule.group in groups and not rule.denies]
-        allowed = {rule.key: traffic_of(rule.options, rule.group) for rule in rules if rule.is_ingress}
+        allowed = {rule.key: rule.record for rule in rules if rule.is_ingress}
         if any(traffic.covers(balancer.protocol, port) for traffic, port in product(allowed.values(), ports)):
             continue
         for key, traffic in allowed.items():
             if any(traffic.covers(*service) for service in resembling):
                 yield Diagnostic(
-                    "load_balancer_not_allowed",
+                    "listener_unusable",
                     key,
                     f"does not allow {balancer.key}, which connects to {balancer.protocol} {ports_text(ports)}",
                 )

@@ -19,7 +19,7 @@ from ...._ovn.network.generated import router_filter_of
 from ...._ovn.network.names import internal_group_of
 from ...._ovn.network.records import OFF, WorkloadRecord
 from ...._ovn.network.rows import PORTS
-from ...._ovn.network.rule_marks import any_rule_of, mark_of, record_of
+from ...._ovn.network.rule_marks import any_rule_of, mark_of
 from ...._ovn.network.rule_records import RuleRecord
 from ...._ovn.network.rule_text import rule_text
 from ...._ovn.network.stored import listeners_of
@@ -187,7 +187,7 @@ class NetworkComparison:
         matches = [acl.values["match"] for acl in self.stored.rows.own("ACL") if acl.values["action"] in STOPS]
         for rule, listener, ports, _workloads in closed_listeners(self.network, self.allocation):
             was_closed = any(listener.term(ports) in match for match in matches)
-            if not was_closed and listener.address in existing and record_of(rule.group, rule.written) in known_rules:
+            if not was_closed and listener.address in existing and rule.record in known_rules:
                 yield f"{listener.key} for group {rule.group}"
 
     def _emptied_balancers(self) -> Iterator[str]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from ...._base.address_ranges import AddressRanges
-from ...._ovn.network.rule_marks import record_of
+from ...._base.addresses import subnet_of
 from ...._ovn.network.rule_records import EndKind, RuleEnd, RuleRecord
 from ...._ovn.values import InvalidPolicy
 from ..allocation.allocate import Allocation
@@ -29,7 +29,7 @@ class DenyRuleComparison:
         """Whether one rule of some groups still denies all that an earlier rule did."""
         for group in groups:
             for rule in self._network.rules.get(group, ()):
-                new = record_of(group, rule.written) if rule.denies else None
+                new = rule.record if rule.denies else None
                 if new and covers_traffic(new, old) and self._covers_ends(new, old):
                     return True
         return False
@@ -53,21 +53,23 @@ class DenyRuleComparison:
 
     def _remote(self, ends: Iterable[RuleEnd]) -> Remote:
         """Resolve some ends. What the network no longer has needs no deny rule."""
-        plain: list[object] = []
+        cidrs: list[str] = []
+        groups: list[str] = []
         workloads: list[str] = []
         has_internet = False
         for end in ends:
             if end.kind is EndKind.ADDRESS:
-                plain.append(end.name)
+                cidrs.append(end.name)
             elif end.kind is EndKind.SUBNET and end.name in self._network.subnets:
-                plain += [cidr.text for cidr in self._network.subnets[end.name].cidrs.values()]
+                cidrs += [cidr.text for cidr in self._network.subnets[end.name].cidrs.values()]
             elif end.kind is EndKind.GROUP:
-                plain.append({"group": end.name})
+                groups.append(end.name)
             elif end.kind is EndKind.WORKLOAD:
                 workloads += self._workloads(end.name)
             elif end.kind is EndKind.INTERNET:
                 has_internet = True
-        return Remote(plain, workloads, [], has_internet)
+        addresses = frozenset(filter(None, map(subnet_of, cidrs)))
+        return Remote(addresses, groups=frozenset(groups), workloads=frozenset(workloads), internet=has_internet)
 
     def _workloads(self, written: str) -> Iterator[str]:
         try:

@@ -16,7 +16,6 @@ from ...._base.address_ranges import PRIVATE, AddressRanges
 from ...._base.addresses import version_of_text
 from ...._base.diagnostic import Diagnostic
 from ...._base.text import few
-from ...._ovn.network.rule_marks import record_of
 from ...._ovn.network.rule_records import EndKind, RuleRecord
 from ...._ovn.network.rule_text import rule_title
 from ..allocation.allocate import Allocation
@@ -152,7 +151,7 @@ def _own_end(network: DesiredNetwork, allocation: Allocation, peer: Peer, public
         public=public,
         balancers={},
         wanted=peer.balancers,
-        rules=[record_of(rule.group, rule.written) for rule in network.all_rules() if not rule.is_plain],
+        rules=[rule.record for rule in network.all_rules() if not rule.is_plain],
     )
     for name, subnet in network.subnets.items():
         for version, cidr in subnet.cidrs.items():

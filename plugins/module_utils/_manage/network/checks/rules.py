@@ -7,19 +7,19 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator
-from itertools import product
+from itertools import chain, product
 
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import text_of
 from ...._base.diagnostic import Diagnostic
 from ...._base.text import few
 from ...._ovn.network.records import UnmatchedRecord
-from ...security_groups.security_groups import traffic_of
 from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork
 from ..generate.deny_acls import DenyRule, deny_rules_of
 from ..generate.listeners import EgressRule, senders_of
 from ..generate.rule_addresses import RuleAddresses
+from .canceled_rules import canceling_rules
 
 
 def rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[Diagnostic]:
@@ -27,7 +27,6 @@ def rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[D
     deny_rules = deny_rules_of(network, allocation)
     for deny_rule in deny_rules:
         yield from _denied_dns_servers(network, deny_rule)
-        yield from _forgotten_version(network, deny_rule)
         yield from _excepted_floating_ips(network, allocation, deny_rule)
     if deny_rules:
         yield from _only_deny_rules(network)
@@ -39,14 +38,14 @@ def rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[D
             "unmatched_without_groups",
             "unmatched",
             "has no effect, since no workload has a security group",
-            "set groups of the subnets",
+            "set groups on the workloads or subnets, or remove unmatched",
         )
 
 
 def _denied_dns_servers(network: DesiredNetwork, deny_rule: DenyRule) -> Iterator[Diagnostic]:
     """Warn if a rule for all ports takes the DNS servers from workloads that may still reach other addresses."""
     rule = deny_rule.rule
-    if rule.remote is None or rule.remote.internet or "ports" in rule.options:
+    if rule.remote is None or rule.remote.internet or rule.record.ports:
         return
     gateways: list[str] = []
     for subnet in network.subnets.values():
@@ -67,10 +66,10 @@ def _unreachable_dns_servers(network: DesiredNetwork, allocation: Allocation) ->
 
     for senders in senders_of(network, RuleAddresses(network, allocation)):
         browsing = [egress.rule for egress in senders.allow_rules if _allows_any_website(egress)]
-        if not browsing or any(egress.rule.has_address_set or egress.rule.peer_groups for egress in senders.rules):
+        if not browsing or any(egress.rule.has_foreign_members for egress in senders.rules):
             continue
 
-        querying = [egress for egress in senders.allow_rules if egress.traffic.covers("udp", 53)]
+        querying = [egress for egress in senders.allow_rules if egress.record.covers("udp", 53)]
         for name in sorted({workload.subnet.name for workload in senders.workloads}):
             subnet = network.subnets[name]
             servers = [text_of(server) for server in subnet.dns if server not in subnet.gateways.values()]
@@ -85,31 +84,28 @@ def _unreachable_dns_servers(network: DesiredNetwork, allocation: Allocation) ->
 
 def _allows_any_website(egress: EgressRule) -> bool:
     remote = egress.rule.remote
-    return (remote is None or remote.internet) and egress.traffic.covers("tcp", 443)
+    return (remote is None or remote.internet) and egress.record.covers("tcp", 443)
 
 
-def _forgotten_version(network: DesiredNetwork, deny_rule: DenyRule) -> Iterator[Diagnostic]:
-    """Warn if a rule names a whole subnet in one IP version, and its workloads can use the other one instead."""
-    rule = deny_rule.rule
-    if len(traffic_of(rule.options, rule.group).versions) == 1:
+def canceled_rule_warnings(network: DesiredNetwork, allocation: Allocation) -> Iterator[Diagnostic]:
+    """Warn about allow rules that deny rules cancel for every member, such as those of the members' other groups."""
+    if not any(rule.denies for rule in network.all_rules()):
         return
-    versions_of_members: set[int] = set()
-    for member in network.members(rule.group):
-        versions_of_members.update(member.subnet.cidrs)
-    for missing in sorted(versions_of_members):
-        if deny_rule.named.of_version(missing):
-            continue
-        for subnet in network.subnets.values():
-            is_named = bool(deny_rule.named & AddressRanges.of_cidrs(subnet.cidrs.values()))
-            if is_named and missing in subnet.cidrs:
-                yield Diagnostic(
-                    "rule_misses_ip_version",
-                    rule.key,
-                    f"names no IPv{missing} address, so it does not hold for {subnet.cidrs[missing].text} of "
-                    f"{subnet.key}",
-                    "add such addresses, or set family if you mean only one IP version",
-                )
-                return
+    addresses = RuleAddresses(network, allocation)
+    memberships = sorted({tuple(workload.groups) for workload in network.workloads.values()})
+    for rule in network.all_rules():
+        canceling = []
+        for groups in memberships:
+            if rule.group in groups:
+                canceling.append(canceling_rules(network, addresses, rule, groups, by_membership=True))
+        if canceling and all(canceling):
+            keys = sorted({deny_rule.key for deny_rule in chain.from_iterable(canceling)})
+            yield Diagnostic(
+                "rule_unusable",
+                rule.key,
+                f"allows nothing, because {few(keys)} denies all its packets for every member",
+                "remove this rule, or narrow the deny rule; to deny only what no rule allows, use unmatched",
+            )
 
 
 def _excepted_floating_ips(
@@ -146,23 +142,3 @@ def _only_deny_rules(network: DesiredNetwork) -> Iterator[Diagnostic]:
             f"the groups of {few(closed)} only drop or reject, and no rule allows anything",
             "to allow the rest, add the rules {direction: ingress} and {direction: egress}",
         )
-
-
-def flood_warnings(network: DesiredNetwork) -> Iterator[Diagnostic]:
-    """Warn about a port that gets a copy of its neighbors' packets to physical hosts, which OVN then rejects."""
-    rejecting = {
-        rule.group for rule in network.all_rules() if rule.is_ingress and rule.options.get("action") == "reject"
-    }
-    for workload in network.workloads.values():
-        is_flooded = workload.permitted is None and workload.subnet.segment
-        if (
-            is_flooded
-            and workload.groups
-            and (network.unmatched.action == "reject" or rejecting & set(workload.groups))
-        ):
-            yield Diagnostic(
-                "flooded_packets_rejected",
-                f"{workload.key}.port_security",
-                "is false, so the port gets the packets of its neighbors for physical hosts, and OVN rejects them",
-                "list its addresses instead, or use drop instead of reject",
-            )

@@ -16,10 +16,7 @@ from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import version_of_text
 from ...._base.diagnostic import Diagnostic
 from ...._base.text import few
-from ...._ovn.network.rule_marks import record_of
-from ...._ovn.network.rule_records import EndKind
-from ...security_groups.security_groups import traffic_of
-from ...security_groups.tracking import Traffic
+from ...._ovn.network.rule_records import EndKind, RuleRecord
 from ..allocation.allocate import UPLINK, Allocation
 from ..definition.model import Balancer, DesiredNetwork, Rule, Subnet, Workload
 from ..definition.phrases import ports_text
@@ -48,7 +45,7 @@ class _ResolvedRule(NamedTuple):
     """
 
     rule: Rule
-    traffic: Traffic
+    traffic: RuleRecord
     named: AddressRanges
 
 
@@ -69,9 +66,7 @@ class Usability:
         self._rules = {group: [*map(self._resolve, rules)] for group, rules in network.rules.items()}
 
     def _resolve(self, rule: Rule) -> _ResolvedRule:
-        is_open_ended = rule.has_address_set or rule.peer_groups
-        named = self._addresses.possible_for(rule) if is_open_ended else self._addresses.named_by(rule)
-        return _ResolvedRule(rule, traffic_of(rule.options, rule.group), named)
+        return _ResolvedRule(rule, rule.record, self._addresses.at_most(rule))
 
     @cached_property
     def _cohorts(self) -> list[_Cohort]:
@@ -105,7 +100,7 @@ class Usability:
         return permitted | free
 
     def _rules_of(self, groups: Groups, is_ingress: bool) -> list[_ResolvedRule]:
-        return [rule for group in groups for rule in self._rules[group] if rule.traffic.incoming is is_ingress]
+        return [rule for group in groups for rule in self._rules[group] if rule.traffic.is_ingress is is_ingress]
 
     def _needs_rules(self, groups: Groups) -> bool:
         return bool(groups) and not self._network.unmatched.is_audit
@@ -138,7 +133,7 @@ class Usability:
         for addresses, backends in partial.items():
             names = self._names_of(addresses)
             yield Diagnostic(
-                "some_backends_blocked",
+                "listener_unusable",
                 listener.key,
                 f"the rules keep {names} from {few(sorted(set(backends)))}, but not from the other backends, "
                 "so some connections fail",
@@ -263,12 +258,12 @@ class Usability:
     def _names_only_workloads(self, rule: Rule) -> bool:
         if rule.denies or rule.remote is None or rule.peer_groups or self._names_something_empty(rule):
             return False
-        ends = record_of(rule.group, rule.written).ends
+        ends = rule.record.ends
         subnets = [self._network.subnets[end.name] for end in ends if end.kind is EndKind.SUBNET]
         return all(end.kind in _OWN_ENDS for end in ends) and not any(subnet.segment for subnet in subnets)
 
     def _names_something_empty(self, rule: Rule) -> bool:
-        for end in record_of(rule.group, rule.written).ends:
+        for end in rule.record.ends:
             if end.kind is EndKind.GROUP and not any(end.name in cohort.groups for cohort in self._cohorts):
                 return True
             if end.kind is EndKind.SUBNET and not any(end.name == cohort.subnet.name for cohort in self._cohorts):
@@ -283,18 +278,18 @@ class Usability:
             return True  # the rule is for the workloads that will join it
         if member.subnet is not other.subnet and (member.subnet.isolated or other.subnet.isolated):
             return False
-        if not named - self._denied(member.groups, traffic.incoming, traffic):
+        if not named - self._denied(member.groups, traffic.is_ingress, traffic):
             return False
 
-        seen = self._seen_as(member) - self._denied(other.groups, not traffic.incoming, traffic)
+        seen = self._seen_as(member) - self._denied(other.groups, not traffic.is_ingress, traffic)
         if not seen & (member.addresses | self._further_senders):
             return False
         if not self._needs_rules(other.groups):
             return True
-        for answer in self._rules_of(other.groups, is_ingress=not traffic.incoming):
-            if not answer.rule.denies and _overlap(answer.traffic, traffic) and answer.named & seen:
+        for answer in self._rules_of(other.groups, is_ingress=not traffic.is_ingress):
+            if not answer.rule.denies and answer.traffic.overlaps(traffic) and answer.named & seen:
                 return True
-        return not traffic.tracked  # it may be meant for replies
+        return not traffic.is_stateful  # it may be meant for replies
 
     def _seen_as(self, cohort: _Cohort) -> AddressRanges:
         """Return all addresses under which the other end can see some workloads."""
@@ -304,29 +299,10 @@ class Usability:
             further += self._allocation.addresses.get(("floating_ips", workload.name), ())
         return cohort.addresses | self._permitted(cohort) | AddressRanges.of_texts(further)
 
-    def _denied(self, groups: Groups, is_ingress: bool, traffic: Traffic) -> AddressRanges:
+    def _denied(self, groups: Groups, is_ingress: bool, traffic: RuleRecord) -> AddressRanges:
         """Return the addresses for which one deny rule stops all of some packets."""
         denied = AddressRanges()
         for rule, denied_traffic, named in self._rules_of(groups, is_ingress):
-            if rule.denies and _contains(denied_traffic, traffic):
+            if rule.denies and denied_traffic.includes(traffic._replace(is_ingress=is_ingress)):
                 denied |= named
         return denied
-
-
-def _overlap(one: Traffic, other: Traffic) -> bool:
-    protocols = {one.protocol.removesuffix("6"), other.protocol.removesuffix("6")} - {"any"}  # icmp includes icmp6
-    if len(protocols) > 1:
-        return False
-    if not one.ports or not other.ports:
-        return True
-    return any(first <= end and start <= last for first, last in one.ports for start, end in other.ports)
-
-
-def _contains(outer: Traffic, inner: Traffic) -> bool:
-    if outer.protocol == "any":
-        return True
-    if outer.protocol != inner.protocol or outer.protocol.startswith("icmp"):  # which can have a type
-        return False
-    if not outer.ports or not inner.ports:
-        return not outer.ports
-    return all(any(first <= start and end <= last for first, last in outer.ports) for start, end in inner.ports)

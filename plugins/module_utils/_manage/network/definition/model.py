@@ -14,10 +14,11 @@ from functools import cached_property
 from typing import Any, NamedTuple, Optional
 
 from ...._base.address_ranges import AddressRanges
-from ...._base.addresses import SubnetRange
+from ...._base.addresses import SubnetRange, subnet_of, text_of, version_of
 from ...._base.diagnostic import Diagnostic
 from ...._ovn.network.names import RowNames
 from ...._ovn.network.records import SubnetRecord, UnmatchedRecord
+from ...._ovn.network.rule_records import EndKind, RuleEnd, RuleRecord
 
 IPV6_MTU = 1280  # the smallest one
 
@@ -215,56 +216,67 @@ class PeerGroup(NamedTuple):
 
 
 class Remote(NamedTuple):
-    """The other end of a rule's connections, as `from`, `to` or `except` names it.
+    """The other end of a rule's connections: the entries of `from`, `to` or `except`, with their names resolved.
 
-    :param plain: addresses, own groups and address sets, as the filter `security_groups` takes them.
+    :param addresses: those that the user has listed, in the rule or in an address set of `document`.
+    :param subnets: the CIDRs of the named subnets.
+    :param address_sets: those that OVN resolves, and this network does not.
     """
 
-    plain: list[Any]
-    workloads: list[str]
-    peer_groups: list[PeerGroup]
-    internet: bool
+    addresses: frozenset[SubnetRange] = frozenset()
+    subnets: frozenset[SubnetRange] = frozenset()
+    groups: frozenset[str] = frozenset()
+    address_sets: frozenset[str] = frozenset()
+    workloads: frozenset[str] = frozenset()
+    peer_groups: frozenset[PeerGroup] = frozenset()
+    internet: bool = False
 
     def lists(self, address: str) -> bool:
         """Whether the user wrote exactly this address, and not only a subnet that contains it."""
-        return f"{address}/{128 if ':' in address else 32}" in self.plain
+        return subnet_of(address) in self.addresses
 
     @property
     def is_plain(self) -> bool:
-        """Whether the filter `security_groups` knows all of its words."""
+        """Whether one match can name all its entries, without the addresses of workloads."""
         return not self.workloads and not self.peer_groups and not self.internet
 
 
 class Rule(NamedTuple):
     """A rule of a security group.
 
-    :param action: allow, drop or reject.
-    :param options: its other keys, as the filter `security_groups` takes them.
     :param remote: `None` for all addresses.
-    :param written: all its keys as the user has written them.
+    :param set_versions: the IP version of each of its `address_sets`, once the database was read.
     """
 
     key: str
-    group: str
-    action: str
-    options: Mapping[str, Any]
+    record: RuleRecord
     remote: Optional[Remote]
     excepted: Optional[Remote]
-    written: Mapping[str, Any]
+    set_versions: Mapping[str, int] = {}
+
+    @property
+    def group(self) -> str:
+        """The name of its security group."""
+        return self.record.group
 
     @property
     def is_ingress(self) -> bool:
         """Whether it is about connections to the members of its group."""
-        return bool(self.options["direction"] == "ingress")
+        return self.record.is_ingress
 
     @property
     def denies(self) -> bool:
         """Whether it drops or rejects."""
-        return self.action != "allow"
+        return self.record.denies
+
+    @property
+    def remote_key(self) -> str:
+        """The key that names the other end."""
+        return self.record.remote_key
 
     @property
     def is_plain(self) -> bool:
-        """Whether the filter `security_groups` can express it."""
+        """Whether it is one ACL, whose match shows the rule."""
         if self.denies or self.excepted:
             return False
         return self.remote is None or self.remote.is_plain
@@ -272,24 +284,27 @@ class Rule(NamedTuple):
     @property
     def peer_groups(self) -> list[PeerGroup]:
         """The groups of peers in `from` or `to`."""
-        return self.remote.peer_groups if self.remote else []
+        return sorted(self.remote.peer_groups) if self.remote else []
 
     @property
-    def has_address_set(self) -> bool:
-        """Whether `from` or `to` names an address set that OVN resolves, and this network does not."""
-        words = self.remote.plain if self.remote else []
-        return any(isinstance(word, Mapping) and "address_set" in word for word in words)
+    def address_sets(self) -> list[str]:
+        """The address sets in `from` or `to` that OVN resolves, and this network does not."""
+        return sorted(self.remote.address_sets) if self.remote else []
 
     @property
-    def remote_key(self) -> str:
-        """The key that names the other end."""
-        return "from" if self.is_ingress else "to"
+    def has_foreign_members(self) -> bool:
+        """Whether others decide some of its addresses."""
+        return bool(self.address_sets or self.peer_groups)
 
-    def plain_part(self) -> dict[str, Any]:
-        """Return the rule for the filter `security_groups`, with only those addresses that this filter knows."""
-        if self.remote is None or not self.remote.plain:
-            return dict(self.options)
-        return {**self.options, self.remote_key: self.remote.plain}
+    def plain_part(self) -> RuleRecord:
+        """Return the rule with only the addresses, groups and address sets that a match can name as they are."""
+        remote = self.remote or Remote()
+        ends = {RuleEnd(EndKind.GROUP, group) for group in remote.groups}
+        ends.update(RuleEnd(EndKind.ADDRESS_SET, name) for name in remote.address_sets)
+        for cidr in remote.addresses | remote.subnets:
+            if version_of(cidr.first) in self.record.versions:
+                ends.add(RuleEnd(EndKind.ADDRESS, text_of(cidr.first) if cidr.first == cidr.last else cidr.text))
+        return self.record._replace(ends=frozenset(ends), excepted=frozenset())
 
 
 @dataclass(frozen=True)
@@ -329,6 +344,18 @@ class DesiredNetwork:
     def members(self, group: str) -> list[Workload]:
         """Return the workloads of a security group."""
         return [workload for workload in self.workloads.values() if group in workload.groups]
+
+    def subnets_of(self, group: str) -> list[Subnet]:
+        """Return the subnets of a security group's members, or all subnets if it has no members yet."""
+        subnets = {member.subnet.name: member.subnet for member in self.members(group)}
+        return list((subnets or self.subnets).values())
+
+    def versions_of(self, group: str) -> set[int]:
+        """Return the IP versions of `subnets_of`."""
+        versions: set[int] = set()
+        for subnet in self.subnets_of(group):
+            versions.update(subnet.cidrs)
+        return versions
 
     @property
     def names(self) -> RowNames:

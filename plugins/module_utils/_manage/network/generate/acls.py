@@ -60,15 +60,10 @@ def terms_for(end: str, addresses: AddressRanges) -> list[str]:
 
 def of_rule(row: Row, rule: Rule) -> Row:
     """Return an ACL with the rule from which it was made, and with this rule's comment."""
-    ids = rule_mark(rule.group, rule.written)
-    if "comment" in rule.options:
-        ids["comment"] = str(rule.options["comment"])
+    ids = rule_mark(rule.record)
+    if rule.record.comment:
+        ids["comment"] = rule.record.comment
     return {**row, "external_ids": ids}
-
-
-def logged_as(row: Row, rule: Rule) -> Row:
-    """Return an ACL with the name and the log settings of a rule."""
-    return {**row, **{key: rule.options[key] for key in ("name", "log", "severity", "meter") if key in rule.options}}
 
 
 def unmatched_columns(network: DesiredNetwork) -> Row:
@@ -88,12 +83,3 @@ def as_unmatched(network: DesiredNetwork, row: Row) -> Row:
     """Apply the `unmatched` key to an ACL that drops. An audit logs only the first packet of a connection."""
     match = f"{row['match']} && {AUDITED_PACKETS}" if network.unmatched.is_audit else row["match"]
     return {**row, "match": match, **unmatched_columns(network)}
-
-
-def add_acl(port_group: Row, row: Row) -> None:
-    """Add an ACL to a port group, unless an earlier rule has made one for the same packets."""
-    identity = ("direction", "priority", "match")
-    for existing in port_group["acls"]:
-        if all(existing[column] == row[column] for column in identity):
-            return
-    port_group["acls"].append(row)

@@ -1,17 +1,17 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The ACLs of the rules that allow, and that have words which the filter `security_groups` lacks. Pure."""
+"""The ACLs of the rules that allow. Pure."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from ...._base.address_ranges import AddressRanges
-from ...security_groups.security_groups import acl_of, traffic_of
+from ...._ovn.network.rule_records import EndKind, RuleEnd, RuleRecord
+from ...security_groups.rule_acl import acl_of
 from ...security_groups.text import Row, any_of
-from ...security_groups.tracking import Traffic
-from ..definition.model import DesiredNetwork, PeerGroup, Rule
+from ..definition.model import DesiredNetwork, PeerGroup, Remote, Rule
 from .acls import of_rule, terms_for
 from .destinations import behind_peer
 from .rule_addresses import RuleAddresses
@@ -20,10 +20,13 @@ from .rule_addresses import RuleAddresses
 def allowing_acls(network: DesiredNetwork, rule: Rule, addresses: RuleAddresses) -> Iterator[Row]:
     """Return the ACLs of a rule."""
     port_groups = {group: network.names.security_group(group) for group in network.rules}
-    port_group = port_groups[rule.group]
-    if rule.remote and rule.remote.plain and not rule.excepted:  # groups and address sets stay sets
-        yield of_rule(acl_of(rule.plain_part(), port_group, port_groups), rule)
-    for_all_addresses = acl_of(rule.options, port_group, port_groups)
+    plain = rule.plain_part()
+    if rule.is_plain:
+        yield acl_of(plain, port_groups, rule.set_versions)
+        return
+    if plain.ends and not rule.excepted:  # groups and address sets stay sets
+        yield of_rule(acl_of(plain, port_groups, rule.set_versions), rule)
+    for_all_addresses = acl_of(plain._replace(ends=frozenset()), port_groups, {})
     for term in _terms(network, rule, addresses):
         yield of_rule({**for_all_addresses, "match": f"{for_all_addresses['match']} && {term}"}, rule)
 
@@ -45,7 +48,9 @@ def _calculated(rule: Rule, addresses: RuleAddresses) -> AddressRanges:
     """Return the addresses of a rule that no set of OVN has."""
     if rule.excepted or rule.remote is None:
         return addresses.named_by(rule)
-    return addresses.named_by(rule._replace(remote=rule.remote._replace(plain=[])))
+    return addresses.named_by(
+        rule._replace(remote=Remote(workloads=rule.remote.workloads, internet=rule.remote.internet))
+    )
 
 
 def _members_among(end: str, group: PeerGroup, of_peer: AddressRanges) -> str:
@@ -57,15 +62,13 @@ def _members_among(end: str, group: PeerGroup, of_peer: AddressRanges) -> str:
     return any_of(alternatives)
 
 
-def allowed_traffic(rule: Rule, addresses: RuleAddresses) -> list[Traffic]:
-    """Return the packets that a rule allows; nothing if its words stand for no address."""
-    traffic = traffic_of(rule.plain_part(), rule.group)
+def allowed_traffic(rule: Rule, addresses: RuleAddresses) -> list[RuleRecord]:
+    """Return a rule with the addresses and sets that its ACLs name; nothing if its entries stand for no address."""
+    plain = rule.plain_part()
     if rule.is_plain:
-        return [traffic]
-    remote = _calculated(rule, addresses).cidrs()
+        return [plain]
+    ends = {RuleEnd(EndKind.ADDRESS, cidr) for cidr in _calculated(rule, addresses).cidrs()}
+    ends.update(RuleEnd(EndKind.ADDRESS_SET, group.port_group) for group in rule.peer_groups)
     if not rule.excepted:
-        remote += traffic.peers
-    sets = [{"address_set": group.port_group} for group in rule.peer_groups]
-    if not remote and not sets:
-        return []
-    return [traffic._replace(peers=(*remote, *sets))]
+        ends.update(plain.ends)
+    return [plain._replace(ends=frozenset(ends))] if ends else []

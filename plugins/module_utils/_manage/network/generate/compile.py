@@ -38,6 +38,7 @@ from .port_groups import add_filters
 from .rate_limits import add_rate_limits
 from .router_policies import add_anti_spoofing, floating_addresses, policies
 from .snat_ports import free_ports, listeners_at_risk
+from .stored_acls import StoredAcls
 
 _ROUTER_OPTIONS = {
     "mac_binding_age_threshold": "300",
@@ -55,6 +56,7 @@ class SiteFacts(NamedTuple):
     :param mtu: that of workloads behind tunnels.
     :param foreign: what others have added to its router.
     :param links: those to its peers.
+    :param acls: those that it already has.
     """
 
     physical: Optional[PhysicalSwitch]
@@ -63,6 +65,7 @@ class SiteFacts(NamedTuple):
     release: Version
     foreign: RouterRows
     links: Mapping[str, PeerLink]
+    acls: StoredAcls = StoredAcls(())
 
 
 class CompiledNetwork(NamedTuple):
@@ -102,7 +105,7 @@ def compile_network(network: DesiredNetwork, allocation: Allocation, site: SiteF
         if is_within_limits(network, dns["records"]):
             rows.mark_validated(dns["records"])
     add_peers(rows, network, allocation, site.links, router, only_safe(_DNS_OPTIONS, site.release))
-    add_filters(rows, network, allocation, site.release)
+    add_filters(rows, network, allocation, site.release, site.acls)
     add_rate_limits(rows, network, site.release)
     rows.merge(network.document)
     if network.uplink:

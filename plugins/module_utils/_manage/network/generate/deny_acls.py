@@ -18,11 +18,11 @@ from collections.abc import Iterator
 
 from ...._base.address_ranges import AddressRanges
 from ...._base.addresses import text_of
-from ...security_groups.security_groups import service_of, traffic_of
+from ...security_groups.rule_acl import log_columns, service_of
 from ...security_groups.text import ALLOW, DROP, Row, any_of, one_of
 from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork, Rule
-from .acls import ABOVE_DENY_RULES, DENY_RULE, acl, after_balancers, logged_as, of_rule, terms_for
+from .acls import ABOVE_DENY_RULES, DENY_RULE, acl, after_balancers, of_rule, terms_for
 from .destinations import behind_peer, behind_workloads, inside_subnets
 from .listeners import own_listeners
 from .rule_addresses import RuleAddresses
@@ -45,8 +45,8 @@ class DenyRule:
         self._listeners = own_listeners(network, allocation)
         self._port_group = network.names.security_group(rule.group)
         self._members = network.members(rule.group)
-        self._traffic = traffic_of(rule.options, rule.group)
-        self._service = service_of(rule.options)
+        self._record = rule.record
+        self._service = service_of(rule.record)
 
     def at_members(self) -> Iterator[Row]:
         """Return the ACLs for the port group of the rule."""
@@ -69,12 +69,12 @@ class DenyRule:
         senders = self.named & (inside_subnets(self._network) | behind_workloads(self._network))
         if not self.rule.is_ingress or not senders:
             return
-        of_members = self._addresses.of_workloads(self._members) & AddressRanges.of_versions(self._traffic.versions)
+        of_members = self._addresses.of_workloads(self._members) & AddressRanges.of_versions(self._record.versions)
         physical_members = [member for member in self._members if member.subnet.segment]
         outside = self._addresses.floating_ips_of(of_members) | (
             of_members & self._addresses.of_workloads(physical_members)
         )
-        for version in self._traffic.versions:
+        for version in self._record.versions:
             entrances = self._with_service(outside.of_version(version))
             entrances += self._listener_terms(of_members.of_version(version))
             for source in terms_for("src", senders.of_version(version)):
@@ -84,7 +84,7 @@ class DenyRule:
 
     def denied_dns_servers(self) -> AddressRanges:
         """Return the DNS servers of the members to which the rule denies queries."""
-        if self.rule.is_ingress or not self._traffic.covers("udp", _DNS_PORT):
+        if self.rule.is_ingress or not self._record.covers("udp", _DNS_PORT):
             return AddressRanges()
         servers: set[int] = set()
         for subnet in {member.subnet.name: member.subnet for member in self._members}.values():
@@ -112,7 +112,8 @@ class DenyRule:
                 yield self._denying("to-lport", DENY_RULE, source, f"udp.dst == {_DNS_PORT}", target)
 
     def _denying(self, direction: str, priority: int, *terms: str) -> Row:
-        return of_rule(logged_as(acl(direction, priority, self.rule.action, *terms), self.rule), self.rule)
+        row = acl(direction, priority, self._record.action, *terms)
+        return of_rule({**row, **log_columns(self._record)}, self.rule)
 
     def _link_local_neighbors(self, end: str) -> list[str]:
         """Return the term for the named workloads that share a subnet with a member, by their link-local addresses.
@@ -143,8 +144,8 @@ class DenyRule:
             is_named = receivers.has(listener.address) and bool(listener.backends - excepted)
             ports = []
             for outer, inner in listener.ports.items():
-                is_backend_denied = leads_there and self._traffic.covers(listener.protocol, inner)
-                if is_backend_denied or (is_named and self._traffic.covers(listener.protocol, outer)):
+                is_backend_denied = leads_there and self._record.covers(listener.protocol, inner)
+                if is_backend_denied or (is_named and self._record.covers(listener.protocol, outer)):
                     ports.append(outer)
             if ports:
                 terms.append(listener.term(ports))

@@ -53,7 +53,7 @@ def leaking_ports(senders: Senders, egress: EgressRule, listener: Listener) -> s
     ports = set()
     if not senders.subnet.segment:
         ports |= egress.ports_by_backends(listener)
-    if senders.subnet.segment or not egress.traffic.tracked:  # the router translates these packets
+    if senders.subnet.segment or not egress.record.is_stateful:  # the router translates these packets
         ports |= egress.ports_by_address(listener)
     for other in senders.allow_rules:
         if not other.excepts(listener):

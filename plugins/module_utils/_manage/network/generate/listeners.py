@@ -13,7 +13,6 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from ...._base.address_ranges import AddressRanges
-from ...security_groups.security_groups import traffic_of
 from ...security_groups.text import one_of
 from ..allocation.allocate import Allocation
 from ..allocation.peer_sides import PeerSide
@@ -91,7 +90,7 @@ class EgressRule:
 
     def __init__(self, rule: Rule, addresses: RuleAddresses) -> None:
         self.rule = rule
-        self.traffic = traffic_of(rule.options, rule.group)
+        self.record = rule.record
         self.named = addresses.named_by(rule)
         self._excepted = addresses.excepted_by(rule)
 
@@ -107,13 +106,13 @@ class EgressRule:
             return set()
         if self.rule.denies and listener.workloads and not listener.backends - self._excepted:
             return set()  # a deny rule leaves a listener open if it excepts all backends
-        return {port for port in listener.ports if self.traffic.covers(listener.protocol, port)}
+        return {port for port in listener.ports if self.record.covers(listener.protocol, port)}
 
     def ports_by_backends(self, listener: Listener) -> set[int]:
         """Return the ports that lead to a backend and port that the rule names."""
         if not self.backends_of(listener):
             return set()
-        return {outer for outer, inner in listener.ports.items() if self.traffic.covers(listener.protocol, inner)}
+        return {outer for outer, inner in listener.ports.items() if self.record.covers(listener.protocol, inner)}
 
     def ports_of(self, listener: Listener) -> set[int]:
         """Return the ports that the rule names in either way."""
@@ -121,7 +120,7 @@ class EgressRule:
 
     def backends_of(self, listener: Listener) -> AddressRanges:
         """Return the backends that the rule names. Sets that others fill may contain all of them."""
-        if self.rule.has_address_set or (self.rule.peer_groups and not listener.workloads):
+        if self.rule.address_sets or (self.rule.peer_groups and not listener.workloads):
             return listener.backends
         return listener.backends & self.named
 

@@ -5,19 +5,20 @@
 
 from __future__ import annotations
 
-from itertools import product
+import json
 
-from ...._base.addresses import subnet_of, text_of, version_of, version_of_text
+from ...._base.address_ranges import AddressRanges
+from ...._base.addresses import text_of, version_of, version_of_text
 from ...._ovn.network.generated import AUDIT_PRIORITY
 from ...._ovn.network.names import InternalGroup
-from ...._ovn.network.row_marks import security_group_name
+from ...._ovn.network.rule_records import EndKind, RuleRecord
 from ...._ovn.tables.releases import Version
 from ...._ovn.tables.safe_defaults import is_safe
 from ...._ovn.values import InvalidPolicy
 from ...security_groups.notices import Notices
-from ...security_groups.security_groups import port_groups
+from ...security_groups.security_groups import default_deny_row, group_row
 from ...security_groups.text import ALLOW, DROP, Row, any_of, one_of
-from ...security_groups.tracking import Traffic, check_tracking
+from ...security_groups.tracking import check_tracking
 from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork
 from .acls import (
@@ -25,7 +26,6 @@ from .acls import (
     ABOVE_RULES,
     MONITOR,
     acl,
-    add_acl,
     after_balancers,
     among,
     as_unmatched,
@@ -39,14 +39,17 @@ from .excepted_listeners import closed_listeners, closing_acl
 from .load_balancers import hairpin_sources
 from .router_policies import link_local_policies
 from .rule_addresses import RuleAddresses
+from .stored_acls import StoredAcls
 
 
-def add_filters(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation, release: Version) -> None:
+def add_filters(
+    rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation, release: Version, stored: StoredAcls
+) -> None:
     """Add the port groups."""
     _add_uplink_filter(rows, network)
     addresses = RuleAddresses(network, allocation)
     deny_rules = deny_rules_of(network, allocation)
-    allowed: list[Traffic] = []
+    allowed: list[RuleRecord] = []
     for rule in network.all_rules():
         if not rule.denies:
             allowed += allowed_traffic(rule, addresses)
@@ -65,6 +68,8 @@ def add_filters(rows: SourcedDocument, network: DesiredNetwork, allocation: Allo
         _add_impostor_filter(rows, network)
         if not is_safe("DNS records without a guard", release):
             _add_dns_guard(rows, network)
+    for port_group in rows.document.get("port_groups", ()):
+        port_group["acls"] = stored.choose(port_group["acls"])
 
 
 def _add_uplink_filter(rows: SourcedDocument, network: DesiredNetwork) -> None:
@@ -92,7 +97,7 @@ def _add_security_groups(
     rows: SourcedDocument,
     network: DesiredNetwork,
     addresses: RuleAddresses,
-    allowed: list[Traffic],
+    allowed: list[RuleRecord],
     deny_rules: list[DenyRule],
 ) -> None:
     """Add a port group for each security group, and one with all their workloads for what no rule decides."""
@@ -101,34 +106,45 @@ def _add_security_groups(
         for group in workload.groups:
             ports[group].append(workload.port)
     check_tracking(ports, allowed, Notices())
-    plain = {}
     for group, rules in network.rules.items():
-        plain[group] = {"ports": ports[group], "rules": [rule.plain_part() for rule in rules if rule.is_plain]}
-    for row in port_groups(
-        plain, network.names.internal_group(InternalGroup.DEFAULT_DENY), Notices(), _needed(network)
-    ):
-        group = security_group_name(row.get("external_ids", {})) or ""
-        if group:
-            _add_rules(row, network, group, addresses, deny_rules)
-            rows.add("port_groups", f"security_groups.{group}", row)
-        else:
-            _complete_default_deny(row, network, has_deny_rules=bool(deny_rules))
-            rows.add("port_groups", "security_groups", row)
+        row = group_row(group, network.names.security_group(group), ports[group], [])
+        for rule in rules:
+            if not rule.denies:
+                row["acls"] += allowing_acls(network, rule, addresses)
+        _apply_after_balancers(row)
+        for deny_rule in deny_rules:
+            if deny_rule.rule.group == group:
+                row["acls"] += deny_rule.at_members()
+        _drop_at_flooded_ports(row, network)
+        rows.add("port_groups", f"security_groups.{group}", row)
+    if network.rules:
+        row = default_deny_row(network.names.internal_group(InternalGroup.DEFAULT_DENY), ports, _needed(network))
+        _complete_default_deny(row, network, has_deny_rules=bool(deny_rules))
+        _drop_at_flooded_ports(row, network)
+        rows.add("port_groups", "security_groups", row)
 
 
-def _add_rules(
-    port_group: Row, network: DesiredNetwork, group: str, addresses: RuleAddresses, deny_rules: list[DenyRule]
-) -> None:
-    """Add the rules that the filter `security_groups` cannot express."""
-    for rule in network.rules[group]:
-        if not rule.is_plain and not rule.denies:
-            for row in allowing_acls(network, rule, addresses):
-                add_acl(port_group, row)
-    _apply_after_balancers(port_group)
-    for deny_rule in deny_rules:
-        if deny_rule.rule.group == group:
-            for row in deny_rule.at_members():
-                add_acl(port_group, row)
+def _drop_at_flooded_ports(port_group: Row, network: DesiredNetwork) -> None:
+    """Drop instead of rejecting at the ports without port security in a physical subnet.
+
+    Such a port gets a copy of each packet that its neighbors send to physical hosts, and a reject would reset these
+    connections. The ACLs that reject move down by one priority, since the next higher one belongs to ACLs that allow.
+    """
+    to_members = f"outport == @{port_group['name']}"
+    rejecting = [row for row in port_group["acls"] if row["action"] == "reject" and row["match"].startswith(to_members)]
+    if not rejecting:
+        return
+    flooded = set()
+    for workload in network.workloads.values():
+        if workload.permitted is None and workload.subnet.segment:
+            flooded.add(workload.port)
+    ports = sorted(map(json.dumps, flooded.intersection(port_group["ports"])))
+    if not ports:
+        return
+    for row in rejecting:
+        match = one_of("outport", ports) + row["match"].removeprefix(to_members)
+        port_group["acls"].append({**row, "match": match, "action": "drop"})
+        row["priority"] -= 1
 
 
 def _apply_after_balancers(port_group: Row) -> None:
@@ -158,7 +174,7 @@ def _complete_default_deny(port_group: Row, network: DesiredNetwork, has_deny_ru
 def _close_excepted_listeners(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation) -> None:
     by_name = {row["name"]: row for row in rows.document["port_groups"]}
     for closed in closed_listeners(network, allocation):
-        add_acl(by_name[network.names.security_group(closed.rule.group)], closing_acl(network, closed))
+        by_name[network.names.security_group(closed.rule.group)]["acls"].append(closing_acl(network, closed))
 
 
 def _drop_multicasts_to_listeners(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation) -> None:
@@ -168,7 +184,9 @@ def _drop_multicasts_to_listeners(rows: SourcedDocument, network: DesiredNetwork
     for port_group in rows.document["port_groups"]:
         if addresses and port_group["name"] == name:
             to_listeners = among("dst", sorted(addresses))
-            add_acl(port_group, acl("from-lport", ABOVE_RULES, "drop", f"inport == @{name}", "eth.mcast", to_listeners))
+            port_group["acls"].append(
+                acl("from-lport", ABOVE_RULES, "drop", f"inport == @{name}", "eth.mcast", to_listeners)
+            )
 
 
 def _add_deny_rules_at_senders(rows: SourcedDocument, network: DesiredNetwork, deny_rules: list[DenyRule]) -> None:
@@ -177,11 +195,10 @@ def _add_deny_rules_at_senders(rows: SourcedDocument, network: DesiredNetwork, d
     ports = [workload.port for workload in network.workloads.values() if workload.subnet.at_router]
     port_group: Row = {"name": name, "ports": ports, "acls": []}
     for deny_rule in deny_rules:
-        for row in deny_rule.at_senders(name):
-            add_acl(port_group, row)
+        port_group["acls"] += deny_rule.at_senders(name)
     if ports and port_group["acls"]:
         # makes each switch track connections, so that replies pass
-        add_acl(port_group, acl("from-lport", 0, "allow-related", f"inport == @{name}", "ip"))
+        port_group["acls"].append(acl("from-lport", 0, "allow-related", f"inport == @{name}", "ip"))
         rows.add("port_groups", "security_groups", port_group)
 
 
@@ -208,7 +225,7 @@ def _needed(network: DesiredNetwork) -> str:
     return any_of(["nd", "nd_rs", dhcpv4, dhcpv6, health_checks])
 
 
-def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork, allowed: list[Traffic]) -> None:
+def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork, allowed: list[RuleRecord]) -> None:
     """Let workloads whose rules allow no DNS server resolve the names of the network.
 
     OVN answers between the two ACLs, and other queries end at the second. That one selects the senders by address,
@@ -218,7 +235,7 @@ def _add_name_lookups(rows: SourcedDocument, network: DesiredNetwork, allowed: l
     for subnet in network.subnets.values():
         servers.update(subnet.dns)
     inside = _servers_on_workloads(network, servers)
-    querying_groups = {traffic.group for traffic in allowed if _may_query(traffic, servers, inside)}
+    querying_groups = {rule.group for rule in allowed if _may_query(rule, servers, inside)}
     filtered = [workload for workload in network.workloads.values() if workload.groups]
     ports = [workload.port for workload in filtered if querying_groups.isdisjoint(workload.groups)]
     if ports:
@@ -243,21 +260,21 @@ def _servers_on_workloads(network: DesiredNetwork, servers: set[int]) -> set[int
     return inside - gateways
 
 
-def _may_query(traffic: Traffic, servers: set[int], inside: set[int]) -> bool:
+def _may_query(rule: RuleRecord, servers: set[int], inside: set[int]) -> bool:
     """Whether a rule may allow queries to one of the servers.
 
     A group or address set may contain those `inside`, and any if the rule is about DNS.
     """
-    if traffic.incoming or not traffic.covers("udp", 53):
+    if rule.is_ingress or not rule.covers("udp", 53):
         return False
-    reachable = {server for server in servers if version_of(server) in traffic.versions}
-    if not reachable or not traffic.peers:
+    reachable = {server for server in servers if version_of(server) in rule.versions}
+    if not reachable or not rule.ends:
         return bool(reachable)
-    cidrs = [subnet_of(str(peer)) for peer in traffic.peers]
-    has_group_or_set = None in cidrs
-    if has_group_or_set and (traffic.ports or reachable & inside):
+    has_group_or_set = any(end.kind is not EndKind.ADDRESS for end in rule.ends)
+    if has_group_or_set and (rule.ports or reachable & inside):
         return True
-    return any(cidr.has(server) for cidr, server in product(filter(None, cidrs), reachable))
+    listed = AddressRanges.of_texts(rule.names_of(EndKind.ADDRESS))
+    return any(server in listed for server in reachable)
 
 
 def _add_hairpins(rows: SourcedDocument, network: DesiredNetwork, allocation: Allocation, priority: int) -> None:

@@ -5,12 +5,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from functools import cached_property
 
 from ...._base.address_ranges import PRIVATE, AddressRanges
 from ...._base.addresses import version_of_text
-from ...security_groups.security_groups import traffic_of
 from ..allocation.allocate import UPLINK, Allocation
 from ..definition.model import DesiredNetwork, Remote, Rule, Workload
 from .destinations import behind_router
@@ -36,9 +35,13 @@ class RuleAddresses:
             addresses &= self.of_remote(rule.remote, closes=rule.denies)
         return addresses
 
+    def at_most(self, rule: Rule) -> AddressRanges:
+        """Return the addresses that a rule may name. A set that others fill may contain any address."""
+        return self.possible_for(rule) if rule.has_foreign_members else self.named_by(rule)
+
     def possible_for(self, rule: Rule) -> AddressRanges:
         """Return all addresses in the IP versions of a rule, without its exceptions."""
-        return AddressRanges.of_versions(traffic_of(rule.options, rule.group).versions) - self.excepted_by(rule)
+        return AddressRanges.of_versions(rule.record.versions) - self.excepted_by(rule)
 
     def excepted_by(self, rule: Rule) -> AddressRanges:
         """Return the addresses of `except`, with the outside addresses under which its workloads appear.
@@ -72,7 +75,7 @@ class RuleAddresses:
             addresses in its `port_security`. Where words open something, that would be the unsafe choice.
         """
         workloads = self.workloads_in(remote)
-        addresses = AddressRanges.of_texts(word for word in remote.plain if isinstance(word, str))
+        addresses = AddressRanges.of_cidrs(remote.addresses | remote.subnets)
         addresses |= self.of_workloads(workloads)
         if closes:
             addresses |= _further_addresses(workloads)
@@ -82,10 +85,9 @@ class RuleAddresses:
 
     def workloads_in(self, remote: Remote) -> list[Workload]:
         """Return the workloads that `from`, `to` or `except` names directly or by their group."""
-        workloads = [self._network.workloads[name] for name in remote.workloads]
-        for word in remote.plain:
-            if isinstance(word, Mapping) and "group" in word:
-                workloads += self._network.members(word["group"])
+        workloads = [self._network.workloads[name] for name in sorted(remote.workloads)]
+        for group in sorted(remote.groups):
+            workloads += self._network.members(group)
         return workloads
 
     def of_workloads(self, workloads: Iterable[Workload]) -> AddressRanges:
