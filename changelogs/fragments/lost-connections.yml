@@ -14,3 +14,7 @@ bugfixes:
   - A task no longer fails if the server is still starting, or if planning takes longer than the server's inactivity probe.
   - The error for a full database disk includes a remedy.
   - Suggested commands pass names with spaces, quotes or braces to Ansible unchanged. Ansible could cut such a name, or evaluate it as a template.
+  - >-
+    apply - a database restart or a leader election no longer rolls back a correct change, or leaves an untested one in effect. If a test cannot run, the
+    message says so, instead of reporting a failed test.
+  - apply - the run succeeds if another run has just written the same change.

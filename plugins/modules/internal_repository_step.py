@@ -174,6 +174,8 @@ def main() -> None:
 
     def work() -> dict[str, Any]:
         with closing(northbound(module.params)) as client:
+            if module.params["step"] == "write":
+                client.expect_servers()  # the review has reached them
             outcome = STEPS[module.params["step"]](RepositoryTask(module, client))
         changed = isinstance(outcome, WrittenChange) and bool(outcome.backups)
         return {"changed": changed, "outcome": to_data(outcome)}

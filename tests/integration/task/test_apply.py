@@ -11,9 +11,11 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import ConnectFailed
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.responsive import wait_for_others
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository import change
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.task import RepositoryTask
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
 from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
@@ -79,6 +81,31 @@ def test_failed_test_on_the_site_rolls_back(site: Site) -> None:
     assert "note" not in dict(second_port(site)["external_ids"][1])
 
 
+def test_same_change_that_another_run_rolls_back_is_no_success(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    other = runs_of(site, CHANGED)
+    runs = runs_of(site, CHANGED)
+    runs.before_write = other.apply
+
+    def undo_and_wait(*arguments: Any) -> int:
+        nbctl(site, "remove Logical_Switch_Port web-2 external_ids note")
+        return wait_for_others(*arguments)
+
+    monkeypatch.setattr(change, "wait_for_others", undo_and_wait)
+    assert not runs.apply("but it was rolled back or replaced since", wait="sb").changed
+
+
+def test_error_during_the_test_is_no_failed_test(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    runs = runs_of(site, CHANGED)
+
+    def cannot_test(*_arguments: Any) -> None:
+        raise ConnectFailed("cannot connect")
+
+    runs.before_write = lambda: monkeypatch.setattr(RepositoryTask, "test", cannot_test)
+    answer = runs.apply("The expectations could not be tested on the site", expectations=CONNECTS, wait="sb")
+    assert "shop: the change was rolled back." in answer.lines
+    assert "Correct the document" not in answer.lines[-1]
+
+
 def test_lost_binding_rolls_back(site: Site) -> None:
     site.add("h1")
     site.plug("h1", "web-2")
@@ -128,7 +155,7 @@ def test_chassis_that_stops_after_the_write_is_waited_for_once(site: Site, monke
     monkeypatch.setattr(change, "_PATIENCE", 1)
     monkeypatch.setattr(change, "wait_for_others", wait_briefly)
     late_chassis(site.sb, "powered-off")
-    answer = runs_of(site, CHANGED).apply("The change of shop failed: wait: ", wait="hv")
+    answer = runs_of(site, CHANGED).apply("The change was not confirmed to be in effect: wait: ", wait="hv")
     assert "powered-off" not in answer.lines[0]
     assert "shop: the change was rolled back." in answer.lines
     assert "The rollback is in the Northbound, but not confirmed to be in effect." in answer.lines

@@ -197,6 +197,19 @@ def test_lost_reply(runs: RepositoryRuns, site: Networks, is_committed: bool) ->
     assert not site.tables()
 
 
+@pytest.mark.parametrize("others", ["a", "ab"])
+def test_another_run_makes_the_same_change(runs: RepositoryRuns, site: Networks, directory: Path, others: str) -> None:
+    runs.documents = {owner: {"logical_switches": [{"name": owner}]} for owner in "ab"}
+    other = RepositoryRuns(site.nb, site.sb, directory)
+    other.documents = {owner: runs.documents[owner] for owner in others}
+    runs.before_write = other.apply
+    answer = runs.apply()
+    assert f"Another run has just applied the same change of {', '.join(others)}." in answer.lines
+    assert answer.changed is (others == "a")
+    assert len(list(runs.backups.glob("*/*"))) == 2
+    runs.drift()
+
+
 def random_commit(chance: random.Random) -> list[dict[str, Any]]:
     """Distribute six workloads over the teams, and choose their peers and subnet names."""
     workloads: dict[str, dict[str, Any]] = {name: {} for name in CIDRS}

@@ -72,3 +72,11 @@ def test_one_file_resolves_host_names() -> None:
     resolver = "plugins/module_utils/_base/ovsdb/resolver.py"
     assert _files_with(r"getaddrinfo|gethostbyname", PLUGINS, ROOT / "roles", ROOT / "extensions") == [resolver]
     assert (CHASSIS_PROGRAMS / "resolver.py").samefile(ROOT / resolver)
+
+
+def test_one_function_writes_extra_variables() -> None:
+    """Only a constant may follow `-e`."""
+    computed = r"""-e ovn_\w+=\{|-e \{|["']-e ?["'](,\s+f["']| \+)"""
+    assert _files_with(computed, PLUGINS) == ["plugins/module_utils/_base/program/shell.py"], "use extra_vars"
+    for path in [*(ROOT / "playbooks").rglob("*.yml"), *(ROOT / "roles").rglob("*.yml")]:
+        assert not re.search(r"-e\s+['\"]?ovn_\w+=\S*\{\{", path.read_text()), path

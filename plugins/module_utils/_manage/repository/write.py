@@ -46,15 +46,23 @@ class RepositoryWriter:
         self._has_sent = False
 
     def write(self) -> RepositoryPlan:
-        """Return the plan that was written. After any error but `OutcomeUnknown`, nothing was written."""
+        """Return the plan that was written. After any error but `OutcomeUnknown`, nothing was written.
+
+        An owner has no change in this plan if another run has made the same change.
+        """
         try:
             written = commit(self._client, self._plan, self._request, "the documents").last
         except TaskError as e:
-            lost = self._written_without_reply(e)
+            if self._has_sent and isinstance(e, (Timeout, ConnectFailed)):  # the server may still commit it
+                raise OutcomeUnknown(e.message) from e
+            lost = self._written_without_reply()
             if lost is None:
                 self._discard_backups(self._attempts)
                 raise
             written = lost
+        else:
+            if len(self._attempts) > 1:
+                written = self._written_without_reply() or written
         self._discard_backups(plan for plan in self._attempts if plan is not written)
         return written
 
@@ -69,7 +77,7 @@ class RepositoryWriter:
             if owner in plan.errors:
                 plan.errors[owner].add_context(owner)
                 raise plan.errors[owner]
-            if plan.changes[owner].record.reviewed.digest != digest:
+            if owner in plan.changing and plan.changes[owner].record.reviewed.digest != digest:
                 raise Conflict(f"{owner}: the Northbound has changed during this run, and so has the change's digest")
         return plan
 
@@ -78,11 +86,9 @@ class RepositoryWriter:
         self._has_sent = True
         return plan.staged.operations
 
-    def _written_without_reply(self, error: TaskError) -> Optional[RepositoryPlan]:
+    def _written_without_reply(self) -> Optional[RepositoryPlan]:
         if not self._has_sent:
             return None
-        if isinstance(error, (Timeout, ConnectFailed)):  # the server may still commit it
-            raise OutcomeUnknown(error.message) from error
         try:
             journal = Journal(self._client)
         except TaskError as e:

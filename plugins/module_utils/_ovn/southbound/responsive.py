@@ -16,7 +16,7 @@ from ..._base.errors import ConnectFailed, InvalidValue, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.text import few
 from ..._base.time_limit import wait_until
-from .wait import LISTED, WHAT, late_chassis, synchronise, wait_for
+from .wait import LISTED, SEARCH, WHAT, late_chassis, synchronise, wait_for
 
 _PAUSE = 0.2  # seconds between two reads
 
@@ -36,7 +36,8 @@ def unresponsive_chassis(northbound: Client, southbound: Callable[[], Client], p
         try:
             wait_for(northbound, "hv", target, southbound)
         except Timeout:
-            return sorted(_behind(southbound, target))
+            with closing(southbound()) as client:
+                return sorted(late_chassis(client, target))
     return []
 
 
@@ -47,11 +48,14 @@ def wait_for_others(northbound: Client, southbound: Callable[[], Client], level:
 
     target = synchronise(northbound, "sb", southbound)
 
-    def read_late() -> set[str]:
-        return _behind(southbound, target).difference(ignored)
-
     # hv_cfg stands still while any chassis is down, so the Northbound cannot wait for us
-    late = wait_until(read_late, northbound.deadline, _PAUSE, lambda late: not late)
+    with closing(southbound()) as client:
+        client.deadline = northbound.deadline + SEARCH
+
+        def read_late() -> set[str]:
+            return set(late_chassis(client, target)).difference(ignored)
+
+        late = wait_until(read_late, northbound.deadline, _PAUSE, lambda late: not late)
     if late:
         raise Timeout(
             f"{WHAT['hv_cfg']} in time: {few(sorted(late), LISTED)}",
@@ -60,8 +64,3 @@ def wait_for_others(northbound: Client, southbound: Callable[[], Client], level:
             column="hv_cfg",
         )
     return target
-
-
-def _behind(southbound: Callable[[], Client], target: int) -> set[str]:
-    with closing(southbound()) as client:
-        return set(late_chassis(client, target))

@@ -11,7 +11,7 @@ from contextlib import closing, suppress
 from functools import partial
 from typing import Any, Callable, NamedTuple
 
-from ..._base.errors import GuardFailed, InvalidValue, NotFound, SchemaMismatch, TaskError, Timeout
+from ..._base.errors import ConnectFailed, GuardFailed, InvalidValue, NotFound, SchemaMismatch, TaskError, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.text import few
 from ..._base.time_limit import wait_until
@@ -192,7 +192,10 @@ def _is_written(southbound: Callable[[], Client], target: int) -> bool:
 
     # this member of the cluster can be behind the one that ovn-northd writes to
     with suppress(TaskError), closing(southbound()) as client:
-        wait_until(lambda: has_target(client), client.deadline, PAUSE)
+        try:
+            wait_until(lambda: has_target(client), client.deadline, PAUSE)
+        except ConnectFailed:  # an earlier read may have been too early
+            return True
     return written
 
 

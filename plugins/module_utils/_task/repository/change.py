@@ -47,6 +47,8 @@ class SiteChange:
         """Return the result of the step."""
         task = self._task
         params = self._params
+        if params["test"]:
+            task.southbound_of_tests().expect_servers()  # the review has reached them
         documents = task.documents(params["prune_limit"])
         if params["wait"] == "hv":
             patience = min(_PATIENCE, params["timeout"] / 2)
@@ -61,23 +63,37 @@ class SiteChange:
             if not change.record.backup_file and change.outcome.changes:
                 warn(task.module, change.record.reviewed.warnings)
 
-        if plan.changing and not self._works(plan, bound) and not params["undo"]:
+        repeated = [owner for owner in digests if _is_repeated(plan, owner, digests[owner])]
+        if not plan.changing and not repeated:
+            return self._result
+        if not self._works(plan, bound, repeated) and not params["undo"]:
             self._roll_back({owner: plan.changes[owner].record.id for owner in plan.changing})
         return self._result
 
-    def _works(self, plan: RepositoryPlan, bound: list[str]) -> bool:
+    def _works(self, plan: RepositoryPlan, bound: list[str], repeated: list[str]) -> bool:
+        """Wait for the change, and test it.
+
+        :param repeated: the owners whose change another run has written. That run may roll it back meanwhile.
+        """
         result = self._result
         try:
             self._wait_for_effect(plan)
             result.is_confirmed = True
-            if not self._params["test"]:
-                return True
-            result.test = self._task.test()
-            # A test also passes for a port that no chassis has bound.
-            unbound = [port for port in self._bindings(self._params["ports"]) if not port["chassis"]]
+            passes = self._passes_test(bound)
+            if repeated and not self._params["undo"]:
+                result.withdrawn = list(dict(self._later_changes(repeated)))
         except (Exception, WorkTooLong) as e:  # noqa: BLE001 - the rollback must follow any error
             result.error = str(e) or repr(e)
             return False
+        return passes and not result.withdrawn
+
+    def _passes_test(self, bound: list[str]) -> bool:
+        if not self._params["test"]:
+            return True
+        result = self._result
+        result.test = self._task.test()
+        # A test also passes for a port that no chassis has bound.
+        unbound = [port for port in self._bindings(self._params["ports"]) if not port["chassis"]]
         result.unbound = {port["logical_port"]: port["reasons"] for port in unbound if port["logical_port"] in bound}
         result.detached = [port["logical_port"] for port in unbound if port["type"] == ""]
         return not result.test.failures and not result.unbound
@@ -158,3 +174,8 @@ class SiteChange:
                 if change.outcome.changes:
                     result = result_of(task.module, change.outcome, change.record, document.owner)
                     yield document.owner, result.get("diff", {})
+
+
+def _is_repeated(plan: RepositoryPlan, owner: str, reviewed_digest: str) -> bool:
+    """Whether another run has made the reviewed change of an owner, so that this one had nothing left to write."""
+    return owner not in plan.changing and plan.changes[owner].record.reviewed.digest != reviewed_digest

@@ -156,6 +156,7 @@ class WrittenChange:
     :param is_confirmed: the change has taken effect.
     :param unbound: the tested ports that have lost their chassis, each with the reasons.
     :param detached: the tested workload ports that have no chassis.
+    :param withdrawn: the owners whose change another run had written, and whose rows have changed again since.
     :param error: why the wait or the test did not finish.
     """
 
@@ -165,6 +166,7 @@ class WrittenChange:
     test: Optional[ExpectationResults] = None
     unbound: dict[str, list[str]] = field(default_factory=dict)
     detached: list[str] = field(default_factory=list)
+    withdrawn: list[str] = field(default_factory=list)
     error: str = ""
     rollback: Optional[Rollback] = None
 

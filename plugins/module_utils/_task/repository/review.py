@@ -35,6 +35,18 @@ def compare(task: RepositoryTask) -> SitePlan:
 
 def review(task: RepositoryTask) -> SitePlan:
     """Plan the changes, compare them with the reviewed digests, and test them."""
+    result = _review_once(task)
+    if not result.test_error:
+        return result
+    # The planned operations do not fit a sandbox that already has the change of another run.
+    task.restart_timeout(task.client)
+    later = RepositoryTask(task.module, task.client)
+    if any(later.journal.latest(owner) != task.journal.latest(owner) for owner in result.changing):
+        return _review_once(later)
+    return result
+
+
+def _review_once(task: RepositoryTask) -> SitePlan:
     plan = plan_in_any_order(task.new_review, task.documents(task.params["prune_limit"]))
     if task.params["backup"]:
         _check_backups(task, plan)

@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars_text
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
     interruption_lines,
@@ -122,17 +123,27 @@ class ApplyRun:
         report.check_plans(planned, "ovn_apply_digest")
         notes = self._check_history(planned)
 
-        reason = self._unmet_expectations(planned.test) or planned.test_error
-        if reason and planned.changing:
-            raise StepFailed([f"The test in the sandbox failed: {reason}"])
-        if reason and variables.is_scratch_site:
-            raise StepFailed([f"The test on the scratch site failed: {reason}"])
-        if reason:
-            next_step = explain_lines(self.failures, variables.expectations)
-            raise StepFailed([f"The test on the site failed: {reason}", *next_step])
+        self._check_test(planned)
         check_interruptions(planned, variables)
         sources = self._checkout.sources([plan.owner for plan in planned.staged])
         return ReviewedChange(planned, sources, notes)
+
+    def _check_test(self, planned: SitePlan) -> None:
+        if planned.changing:
+            place = "in the sandbox"
+        elif self._variables.is_scratch_site:
+            place = "on the scratch site"
+        else:
+            place = "on the site"
+        if planned.test_error:
+            raise StepFailed([f"The expectations could not be tested {place}: {planned.test_error}"])
+        reason = self._unmet_expectations(planned.test)
+        if not reason:
+            return
+        lines = [f"The test {place} failed: {reason}"]
+        if not planned.changing and not self._variables.is_scratch_site:
+            lines += explain_lines(self.failures, self._variables.expectations)
+        raise StepFailed(lines)
 
     def _check_history(self, planned: SitePlan) -> list[str]:
         """Warn about the changes of others that the run reverts, or refuse. Return the lines about what is unknown."""
@@ -141,7 +152,9 @@ class ApplyRun:
         if is_guarded and not all(revert.is_among(self._variables.allow_reverts) for revert in reverts):
             commits = ",".join(dict.fromkeys(revert.commit for revert in reverts))
             lines = [*report.change_lines(planned, has_diff=False), *(revert.warning.text for revert in reverts)]
-            raise StepFailed([*lines, f"To revert that change on purpose, add: -e ovn_allow_reverts={commits}"])
+            raise StepFailed(
+                [*lines, f"To revert that change on purpose, add: {extra_vars_text(ovn_allow_reverts=commits)}"]
+            )
         for warning in [*(revert.warning for revert in reverts), *self._checkout.repetitions(planned)]:
             self._site.host.add_warning(warning, in_answer=True)
         return notes
@@ -186,14 +199,17 @@ class ApplyRun:
         digest = report.digest_of(planned)
         details = report.change_lines(planned, self._variables.diff)
         ending = self._notes(reviewed, WrittenChange())
-        ending.append(f"To apply this change and no other, add: -e ovn_apply_digest={digest}")
+        ending.append(f"To apply this change and no other, add: {extra_vars_text(ovn_apply_digest=digest)}")
         lines = arranged("The documents can be applied. Nothing was changed.", details, ending)
         return RunAnswer(lines, changed=bool(planned.changing), artifacts={"ovn_apply_digest": digest})
 
     def _applied(self, reviewed: ReviewedChange, outcome: WrittenChange) -> RunAnswer:
         """Return the answer after a success. The written changes have the digests of the planned ones."""
         notes = self._notes(reviewed, outcome)
-        owners = reviewed.planned.changing
+        owners = list(outcome.backups)
+        repeated = [owner for owner in reviewed.planned.changing if owner not in owners]
+        if repeated:
+            notes.insert(0, f"Another run has just applied the same change of {', '.join(repeated)}.")
         if not owners:
             return RunAnswer(["The Northbound matches the documents: no change.", *notes])
 
@@ -206,11 +222,19 @@ class ApplyRun:
         for diff in rollback.overtaken.values():
             self._site.host.show(diff)
 
-        step = "The test on the site" if outcome.is_confirmed else f"The change of {', '.join(outcome.backups)}"
-        reason = self._unmet_expectations(outcome.test) or _unbound_ports(outcome) or outcome.error
-        lines = f"{step} failed: {reason}".splitlines()
-        lines += [*report.unresponsive_lines(outcome), *rollback_lines(outcome.backups, rollback)]
-        return RunAnswer(lines, report.FAILED, changed=True)
+        reason = self._unmet_expectations(outcome.test) or _unbound_ports(outcome)
+        if reason:
+            verdict = f"The test on the site failed: {reason}"
+        elif outcome.withdrawn:
+            owners = ", ".join(outcome.withdrawn)
+            verdict = f"Another run has applied the same change of {owners}, but it was rolled back or replaced since."
+        elif outcome.is_confirmed:
+            verdict = f"The expectations could not be tested on the site: {outcome.error}"
+        else:
+            verdict = f"The change was not confirmed to be in effect: {outcome.error}"
+        lines = [*verdict.splitlines(), *report.unresponsive_lines(outcome)]
+        lines += rollback_lines(outcome.backups, rollback, has_failed_test=bool(reason))
+        return RunAnswer(lines, report.FAILED, changed=bool(outcome.backups))
 
 
 def _unbound_ports(outcome: WrittenChange) -> str:

@@ -5,8 +5,7 @@
 
 from __future__ import annotations
 
-import shlex
-
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars_text
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
     confirmation,
@@ -33,5 +32,5 @@ def check_interruptions(planned: SitePlan, variables: Variables) -> None:
     lines = [*change_lines(planned, has_diff=False), *interruption_lines(interruptions)]
     if detached:
         lines.append(f"The expectations need {few(detached)}, which would no longer be bound to a chassis.")
-    option = shlex.quote(f"ovn_allow_interruptions={confirmation(interruptions)}")
-    raise StepFailed([*lines, f"To accept the interruption, add: -e {option}"])
+    option = extra_vars_text(ovn_allow_interruptions=confirmation(interruptions))
+    raise StepFailed([*lines, f"To accept the interruption, add: {option}"])

@@ -5,10 +5,10 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Sequence
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import (
     Counts,
@@ -110,8 +110,8 @@ def unresponsive_lines(outcome: WrittenChange) -> list[str]:
 
 
 def undo_review_command(owners: Sequence[str]) -> str:
-    """Return the command that shows the rollback of some owners. Their names are quoted for Ansible too."""
-    return playbook_command("undo", "-e", f"ovn_owner={shlex.quote(','.join(owners))}", "--check")
+    """Return the command that shows the rollback of some owners."""
+    return playbook_command("undo", *extra_vars(ovn_owner=owners), "--check")
 
 
 def abandoned_owners(run: RunSettings, planned: SitePlan) -> list[Diagnostic]:

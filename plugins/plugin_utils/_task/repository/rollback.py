@@ -12,12 +12,15 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.re
 from .report import undo_review_command
 
 
-def rollback_lines(backups: Mapping[str, str], rollback: Rollback) -> list[str]:
+def rollback_lines(backups: Mapping[str, str], rollback: Rollback, has_failed_test: bool) -> list[str]:
     """Return a line for each owner, and the next step.
 
     :param backups: the backup file of each owner that the run has changed.
+    :param has_failed_test: a test has shown a fault. Otherwise, the documents may well be correct.
     """
     lines = []
+    if not backups:
+        lines.append("This run has written nothing, because another run was first.")
     for owner, file in backups.items():
         earlier_rows = f"The rows from before this run are in {file}."
         if owner in rollback.restored:
@@ -36,6 +39,8 @@ def rollback_lines(backups: Mapping[str, str], rollback: Rollback) -> list[str]:
         lines.append(f"The rollback stopped at: {rollback.error}")
 
     if remaining := [owner for owner in backups if owner not in rollback.restored]:
-        command = undo_review_command(remaining)
-        return [*lines, f"Correct the document and apply it, or review the rollback with: {command}"]
-    return [*lines, "Correct the document or the site, and run this playbook again."]
+        remedy = "Correct the document and apply it" if has_failed_test else "Remove the cause and apply it again"
+        return [*lines, f"{remedy}, or review the rollback with: {undo_review_command(remaining)}"]
+    if has_failed_test:
+        return [*lines, "Correct the document or the site, and run this playbook again."]
+    return [*lines, "No test has failed. Remove the cause, and run this playbook again."]

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars_text
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
     interruption_lines,
 )
@@ -41,7 +42,7 @@ def undo(site: DocumentSite, changes: Sequence[LastChange]) -> RunAnswer:
     ending = interruption_lines(planned.interruptions)
     if variables.check:
         digest = report.digest_of(planned)
-        next_step = f"To roll back this change and no other, add: -e ovn_undo_digest={digest}"
+        next_step = f"To roll back this change and no other, add: {extra_vars_text(ovn_undo_digest=digest)}"
         verdict = f"Nothing was changed. The last change of {owners} can be rolled back."
         return RunAnswer(arranged(verdict, details, [*ending, next_step]), "", changed, {"ovn_undo_digest": digest})
 
