@@ -5,7 +5,7 @@
 #   ansible-playbook northbound.ovn.apply -e ovn_apply_digest=DIGEST
 #
 # docs/guides/git-repository.md shows the directory of the documents, and the expectations. plugins/plugin_utils/_task/repository/apply.py has the steps,
-# and variables.py beside it has the variables.
+# and plugins/plugin_utils/_task/repository_variables.py has the variables.
 - name: Read the documents
   ansible.builtin.import_playbook: plays/documents.yml
   vars:

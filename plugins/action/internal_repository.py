@@ -45,7 +45,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.si
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.slips import hidden_approval, near_misses
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.undo import undo
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.variables import (
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_variables import (
     APPLY,
     DRIFT,
     PLAYBOOKS,

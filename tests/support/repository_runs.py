@@ -19,7 +19,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.dr
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.settings import RunSettings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.site import DocumentSite, RunAnswer
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.undo import undo
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.variables import (
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_variables import (
     APPLY,
     Variables,
     variables_of,

@@ -15,7 +15,7 @@ from typing import Any
 
 import jinja2
 import pytest
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.variables import Empty, variables_of
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_variables import Empty, variables_of
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.project.sources import load_yaml
 

@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.variables import PLAYBOOKS, variables_of
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_variables import PLAYBOOKS, variables_of
 
 _COLLECTION = Path(__file__).resolve().parents[4]
 _ALIKE = 0.85  # of 1, as difflib compares

@@ -12,10 +12,10 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.hi
     interruption_lines,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import SitePlan
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_variables import Variables
 
 from .report import change_lines
 from .site import StepFailed
-from .variables import Variables
 
 _UNBINDING = ("port", "chassis")
 

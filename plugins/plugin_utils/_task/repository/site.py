@@ -18,9 +18,9 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.re
     WrittenChange,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import failure_lines
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_variables import Variables
 
 from .settings import RunSettings
-from .variables import Variables
 
 ModuleResult = dict[str, Any]
 

@@ -13,8 +13,11 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.inventory import known_variables
-
-from .variables import Empty, names_in, variables_of
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_variables import (
+    Empty,
+    names_in,
+    variables_of,
+)
 
 _DIGESTS = ("ovn_apply_digest", "ovn_undo_digest")
 _PREFIX = re.compile(r"^ovn_(apply_|drift_|undo_|documents?_)?")
