@@ -8,3 +8,9 @@ bugfixes:
   - >-
     network, topology, load_balancer and row - ``ovn-northd`` 25.09 and later no longer crashes after a load balancer has lost its ``hairpin_snat_ip``, as when a
     workload with a ``forward`` loses its floating IP. If you have made such a change with an earlier release, restart ``ovn-northd`` once.
+  - >-
+    network - a router port keeps its MAC address when its IP address changes. Before, other networks on the uplink lost its floating IPs after a change of
+    ``uplink.address``.
+  - >-
+    network, topology, and the apply and undo playbooks - an address that moves to another workload or network is reached there without a gratuitous ARP. The
+    task deletes the outdated ``MAC_Binding`` rows from the Southbound.

@@ -41,6 +41,9 @@
     misspelled_key:
       level: stop
       meaning: An unknown key is one typo away from a known key, or is a DHCP option, with which OVN answers no requests.
+    mac_bindings_not_deleted:
+      level: inform
+      meaning: An address has moved, but the task could not delete its old MAC address from the Southbound.
     name_not_canonical:
       level: inform
       meaning: A new name has surrounding spaces, is a number that YAML may have converted, or has a form that matches do not accept.

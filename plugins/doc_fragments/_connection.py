@@ -87,6 +87,7 @@ options:
       - Addresses of the Southbound database. After waiting for a change, the module reads this database to find rows
         that have no effect and chassis that are lagging. If the database is unreachable, the task continues without
         this information.
+      - If a network definition or a document moves an IP address, the module also deletes its outdated MAC bindings.
       - If not given, the environment variable E(OVN_SB_DB) is used (comma-separated), as with C(ovn-sbctl).
     type: list
     elements: str

@@ -80,6 +80,7 @@ INFORM = [
     "listener_unusable",
     "log_not_committed",
     "mac_aging_bug",
+    "mac_bindings_not_deleted",
     "manual_edit_undone",
     "match_address_set_type",
     "match_contradiction",

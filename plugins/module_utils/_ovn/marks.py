@@ -19,6 +19,7 @@ UPLINK = "northbound.ovn:uplink"  # of a router: the switch of the physical netw
 ADDRESSES = "northbound.ovn:addresses"
 CIDR = "northbound.ovn:cidr"  # of a switch; of the router port for a peer: the addresses that this peer may use
 CHASSIS = "northbound.ovn:chassis"  # of a router: its gateways, the preferred one first
+MAC_SEED = "northbound.ovn:mac_seed"  # of a router port whose MAC address does not follow from its first IP address
 NAMES = "northbound.ovn:names"  # of a workload's port or a load balancer: its further DNS names
 # Of an ACL whose match does not show its rule: this rule as JSON, with the key `group`. A rule can have several ACLs.
 RULE = "northbound.ovn:rule"
@@ -54,6 +55,7 @@ KEYS = frozenset(
         ADDRESSES,
         CIDR,
         CHASSIS,
+        MAC_SEED,
         NAMES,
         RULE,
         PEER,

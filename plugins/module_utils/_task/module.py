@@ -168,7 +168,7 @@ def southbound_queries(params: dict[str, Any]) -> Client:
 
 
 def southbound(params: dict[str, Any], timeout: float = 10) -> Client:
-    """Return a read-only client of the Southbound for a module that also uses another database."""
+    """Return a client of any Southbound server, for a module that also uses another database."""
     return Client(SOUTHBOUND, params["sb_remotes"], tls(params), min(params["timeout"], timeout), leader_only=False)
 
 

@@ -35,6 +35,7 @@ from .allocation.assigned import assigned_addresses
 from .allocation.chassis import ChassisNetworks, gateways_for, tunnel_mtu
 from .allocation.foreign_rows import ForeignRows, PhysicalSwitch
 from .allocation.peer_links import Peering, read_peering
+from .allocation.router_macs import with_mac_seeds
 from .allocation.subnet_identity import keep_health_check_sources, renamed_switches, with_earlier_gateways
 from .checks.addresses import hidden_routed_addresses, taken_shared_addresses
 from .checks.ambiguous_rules import refuse_ambiguous_rules
@@ -175,6 +176,7 @@ class _Attempt:
             others.relied_on,
         )
         refuse_ambiguous_rules(network, allocation)
+        allocation = with_mac_seeds(allocation, network, stored)
         peering = read_peering(client, network, stored)
         site = self._site_facts(physical, assigned, others, peering)
         site = site._replace(acls=StoredAcls(acl.values for acl in stored.rows.own("ACL")))

@@ -16,6 +16,7 @@ from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.staged import RowsByTable, StagedClient
 from ..._base.text import few
 from ..._ovn.network.rows import PORTS, marked_by
+from ..effects.address_moves import AddressMoves
 from ..topology.checks.addresses import warnings_of_unchanged
 from ..topology.history.record import Record
 from ..topology.history.request import ChangeRequest
@@ -51,6 +52,7 @@ class RepositoryPlan:
         self.staged = StagedClient(client, _REUSED)
         self.changes: dict[str, OwnerChange] = {}
         self.errors: dict[str, TaskError] = {}
+        self.moves = AddressMoves({}, [])  # of all owners; the writer sets them
         self._request_for = request_for
         self.restart_timeout = restart_timeout
         self._journal = Journal(client)

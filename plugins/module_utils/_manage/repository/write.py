@@ -11,6 +11,7 @@ from typing import Any, Optional
 from ..._base.errors import Conflict, ConnectFailed, TaskError, Timeout
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.commit import commit
+from ..effects.address_moves import address_moves
 from ..topology.ownership.journal import Journal
 from .documents import OwnerDocument
 from .plan import RepositoryPlan
@@ -83,6 +84,7 @@ class RepositoryWriter:
 
     def _request(self, plan: RepositoryPlan) -> list[dict[str, Any]]:
         plan.restart_timeout(self._client)
+        plan.moves = address_moves(self._client, plan.staged.writes)
         self._has_sent = True
         return plan.staged.operations
 

@@ -100,7 +100,8 @@ def apply_source(
     :param check: only plan the changes.
     :param expected: collects the missing rows that the document refers to, in check mode; without it, they are errors.
     :param wait: `none`, `sb` or `hv`; has no effect if nothing is written.
-    :param southbound: creates a client of the Southbound, to find late chassis and rows without effect.
+    :param southbound: creates a client of the Southbound, to delete outdated MAC bindings, and to find late chassis
+        and rows without effect.
     :param record: who makes the change, what it must be, and where its backup goes.
     :param refuse: problems that the ACLs of the document's switches and port groups must not have afterwards.
     :param checks_matches: the `check_match` option.
@@ -108,7 +109,7 @@ def apply_source(
     :raises InvalidValue: lists all errors in the document.
     """
     record = record or Record()
-    writer = _Writer(client, source, record, check, expected, wait, refuse, checks_matches, what)
+    writer = _Writer(client, source, record, check, expected, wait, refuse, checks_matches, what, bool(southbound))
     with record.writing(client):
         transactions = writer.write_in_batches(batch) if batch and not check else [writer.write_whole()]
     newest = _newest_change(transactions)
@@ -117,6 +118,11 @@ def apply_source(
     effects = dict.fromkeys(chain.from_iterable(plan.effects for plan in plans))
     current = transactions[-1].last.current
     warnings = [*effects, *current.warnings, *record.reviewed.warnings]
+    for plan in plans:
+        if plan.moves and southbound:
+            from ..effects.mac_bindings import delete_stale_bindings
+
+            warnings += delete_stale_bindings(client, southbound, plan.moves)
     written = _written_rows(transactions)
     if newest.changed and wait != "none":
         from ..effects.ineffective import wait_for_effect
@@ -144,6 +150,7 @@ class _Writer:
     refuse: Collection[str]
     checks_matches: bool
     what: str
+    has_southbound: bool
 
     def write_whole(self, owned: Optional[int] = None) -> Done[TreePlan]:
         """Write the whole document in one transaction.
@@ -201,6 +208,10 @@ class _Writer:
             journal_operations = self.record.operations(plan)
         if not plan.operations and not journal_operations:
             return []
+        if plan.changes and self.has_southbound:
+            from ..effects.address_moves import address_moves
+
+            plan.moves = address_moves(self.client, plan.operations)
         self._replace_rows(plan)
         request = [*plan.guards, *plan.operations, *plan.acl_guards, *journal_operations]
         request.append(logged(self.record.request.text, self.record.user))

@@ -23,7 +23,7 @@ COLUMNS = {
     "Load_Balancer": ("name", "protocol", "vips", "health_check"),
     ROUTERS: ("name", "ports", "static_routes"),
     "Logical_Router_Policy": ("priority", "match", "action"),
-    ROUTER_PORTS: ("name", "networks", "options", "ipv6_ra_configs", "gateway_chassis"),
+    ROUTER_PORTS: ("name", "mac", "networks", "options", "ipv6_ra_configs", "gateway_chassis"),
     "Logical_Router_Static_Route": ("ip_prefix", "nexthop", "policy", "route_table"),
     SWITCHES: ("name", "ports", "load_balancer", "dns_records"),
     PORTS: ("name", "type", "addresses", "port_security", "options", "tag_request", "up"),

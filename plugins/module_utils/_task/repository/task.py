@@ -25,6 +25,7 @@ from ..._base.diagnostic import Diagnostic
 from ..._base.errors import InvalidValue, TaskError
 from ..._base.ovsdb.client import Client
 from ..._base.time_limit import limit_work
+from ..._manage.effects.mac_bindings import delete_stale_bindings
 from ..._manage.network.allocation.allocate import AddressSpace, pinned_addresses
 from ..._manage.network.allocation.chassis import ChassisNetworks
 from ..._manage.network.apply import Guards
@@ -41,8 +42,9 @@ from ..._manage.topology.ownership.source import Source
 from ..document_file import read
 from ..manage_document import interruptions_of_network, journal_of_site, summarize_change
 from ..manage_network import chassis_of_site
-from ..module import southbound_queries
+from ..module import southbound, southbound_queries
 from ..sandbox_change import PlannedChange
+from ..warning_module import warn
 from .results import ExpectationResults, FailedCheck
 
 
@@ -132,6 +134,7 @@ class RepositoryTask:
         for owner, change in plan.changes.items():
             if change.record.backup_file:
                 self.backups(owner).remove_old(Path(change.record.backup_file))
+        warn(self.module, delete_stale_bindings(self.client, partial(southbound, self.params), plan.moves))
         return plan
 
     def _new_plan(self, request_for: Callable[[OwnerDocument], ChangeRequest]) -> RepositoryPlan:

@@ -49,10 +49,14 @@ class AssignedAddresses:
 
 
 class Allocation(NamedTuple):
-    """The addresses of a network: IP addresses by entry, and MAC addresses by workload."""
+    """The addresses of a network: IP addresses by entry, and MAC addresses by workload.
+
+    :param mac_seeds: by the name of a subnet, or `uplink`; see `router_macs`. The default is the first IP address.
+    """
 
     addresses: dict[Key, list[str]]
     macs: dict[str, str]
+    mac_seeds: Mapping[str, str] = {}
 
     def of_balancer(self, balancer: Balancer) -> list[str]:
         """Return the addresses of a load balancer."""

@@ -26,6 +26,7 @@ from ...security_groups.text import Row
 from ..allocation.allocate import UPLINK, Allocation, AssignedAddresses, mac_of
 from ..allocation.foreign_rows import PhysicalSwitch
 from ..allocation.peer_sides import PeerLink
+from ..allocation.router_macs import router_mac
 from ..definition.model import IPV6_MTU, DesiredNetwork, Link, Segment, Subnet, Uplink, Workload
 from .dhcp import dhcpv4_options, dhcpv6_options, router_advertisements
 from .dns import is_within_limits, records
@@ -153,17 +154,16 @@ def _localnet(name: str, segment: Segment) -> Row:
 
 
 def _connect(
-    rows: SourcedDocument, network: DesiredNetwork, name: str, link: Link, addresses: list[str]
+    rows: SourcedDocument, network: DesiredNetwork, name: str, link: Link, addresses: list[str], mac_seed: str
 ) -> tuple[Row, Row]:
-    """Return both ends of the link between a router and a switch.
-
-    The MAC address follows from the IP address, so a new name does not change it.
-    """
-    port = {
+    """Return both ends of the link between a router and a switch."""
+    port: Row = {
         "name": network.names.router_port(name),
-        "mac": mac_of(network.name, "router", addresses[0]),
+        "mac": router_mac(network.name, mac_seed),
         "networks": _interfaces(addresses, link),
     }
+    if mac_seed != addresses[0]:
+        port["external_ids"] = {marks.MAC_SEED: mac_seed}
     peer = {
         "name": network.names.switch_port(name),
         "type": "router",
@@ -186,7 +186,8 @@ def _add_subnet(
     name = network.names.switch(subnet.name)
     mtu = mtu_of(subnet, site)
     gateways = [*map(text_of, subnet.gateways.values())]
-    router_port, exit_port = _connect(rows, network, subnet.name, subnet, gateways)
+    mac_seed = allocation.mac_seeds.get(subnet.name, gateways[0])
+    router_port, exit_port = _connect(rows, network, subnet.name, subnet, gateways, mac_seed)
     if subnet.segment:
         exit_port = rows.of(subnet.key, _localnet(network.names.localnet(subnet.name), subnet.segment))
     elif subnet.isolated:  # a router that leads nowhere advertises the prefix, and lets workloads find their DNS server
@@ -200,7 +201,7 @@ def _add_subnet(
         if subnet.dhcp:
             router_port["ipv6_ra_configs"] = router_advertisements(subnet, subnet.dhcp, mtu, site.release)
     # not the router's, whose packets would then pass for replies of DHCP
-    server_mac = mac_of(network.name, "dhcp", gateways[0])
+    server_mac = mac_of(network.name, "dhcp", mac_seed)
     dhcp_columns = _add_dhcp_options(rows, network.names, subnet, server_mac, mtu)
     guest_settings = _guest_settings(subnet, mtu)
     ports = [exit_port]
@@ -297,7 +298,7 @@ def _add_uplink(
     """Connect the router to the physical network, with default routes and NAT."""
     addresses = allocation.addresses[UPLINK]
     inside = [subnet for subnet in network.subnets.values() if subnet.at_router]
-    port, peer = _connect(rows, network, "uplink", uplink, addresses)
+    port, peer = _connect(rows, network, "uplink", uplink, addresses, allocation.mac_seeds.get("uplink", addresses[0]))
     port["gateway_chassis"] = [
         {"chassis_name": chassis, "priority": 100 - place} for place, chassis in enumerate(site.gateways)
     ]

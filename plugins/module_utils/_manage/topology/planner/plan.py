@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Container
 from dataclasses import dataclass, field, replace
-from typing import Any, Optional
+from typing import TYPE_CHECKING, Any, Optional
 
 from ...._base.diagnostic import Diagnostic
 from ...._base.errors import Conflict, InvalidValue, SchemaMismatch
@@ -34,6 +34,9 @@ from ..ownership.shared_switches import is_shared
 from .ambiguous_rows import Rivalry
 from .snapshot import RowIndex
 
+if TYPE_CHECKING:
+    from ...effects.address_moves import AddressMoves
+
 
 @dataclass
 class TreePlan:
@@ -47,6 +50,7 @@ class TreePlan:
     :param claims: those of the owner after the change.
     :param unowned: with exact, the rows without an owner in those of the owner.
     :param stopped_ports: the names of the switch ports that are removed while they are up.
+    :param moves: the addresses that change their holder, if the plan is written and the Southbound is known.
     :param crosses_border: it changes what the rows of another owner do.
     """
 
@@ -62,6 +66,7 @@ class TreePlan:
     shared: set[str] = field(default_factory=set)
     unowned: list[str] = field(default_factory=list)
     stopped_ports: list[str] = field(default_factory=list)
+    moves: Optional[AddressMoves] = None
     crosses_border: bool = False
     effects: list[Diagnostic] = field(default_factory=list)
     guards: list[Operation] = field(default_factory=list)
