@@ -302,7 +302,7 @@
       repeat: true
     network_loss:
       level: inform
-      meaning: A change removes workloads, addresses or protections.
+      meaning: A change removes something, or replaces an address, a connection or a rule's limit.
     physical_network_shared:
       level: inform
       meaning: Subnets of several networks are in one VLAN.

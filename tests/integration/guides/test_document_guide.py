@@ -272,7 +272,7 @@ def test_network_definition(repository: Repository, nb: Ovsdb, directory: Path) 
     assert "lab: the change was rolled back" in failed
     repository.edit("documents/lab/network.yml", "workloads: {lab-1: {}}", "")
     removed = repository.play("apply", "--diff", ovn_owner="lab", ovn_expectations=[])
-    assert (removed.count("\n- workload lab-1"), removed.count("the task removes workloads: lab-1")) == (1, 1)
+    assert (removed.count("\n- workload lab-1"), removed.count("the task removes or replaces")) == (1, 1)
 
 
 def test_changed_uplink_with_an_unreachable_gateway(repository: Repository, sb: Ovsdb) -> None:

@@ -15,6 +15,7 @@ from typing import Any, NamedTuple, Optional
 from ..._base.diagnostic import Diagnostic
 from ..._base.errors import TaskError
 from ..._base.ovsdb.client import Client, Select
+from ..._base.text import few_lines
 from ..._ovn.crowded_uplinks import crowded_by_new_router
 from ..._ovn.match.task import Matches
 from ..._ovn.network.read import read_stored_network
@@ -27,7 +28,6 @@ from ..topology.checks.ignored_values import match_warnings
 from ..topology.document.nodes import Node, Problems, nodes
 from ..topology.history.record import Record
 from ..topology.ownership.journal import Journal
-from ..topology.ownership.managed_elsewhere import ColumnKey, places
 from ..topology.ownership.options import Ownership, ownership_of
 from .allocation.address_sets import with_set_versions
 from .allocation.allocate import AddressSpace, AssignedAddresses, choose, choose_gateways
@@ -65,7 +65,7 @@ from .results import network_results
 from .wording import NetworkWording
 
 INVENTED = ("gateway-1", "gateway-2")  # the gateways of a network that is tested without a site
-_CHASSIS_OF_PORTS = (ColumnKey(PORTS, "options"), ColumnKey(PORTS, "options", "requested-chassis"))
+_MOST_LOSSES = 20  # lines in a warning
 
 
 class Guards(NamedTuple):
@@ -118,15 +118,24 @@ def apply_network(
         outcome = apply_source(client, attempt.source, record=record, what=f"network {network.name}", **options)
     except TaskError as e:
         if record.is_written:
-            e.warnings += attempt.losses()
+            e.warnings += _loss_warnings(network, record)
         raise
     expected = options.get("expected")
     warnings = list(expected.warnings) if expected else []
     warnings += outcome.warnings
     if outcome.changes:
         warnings += attempt.warnings_about_changes({change.entity.table for change in outcome.changes})
-    losses = attempt.losses() if outcome.changes else []
+    losses = _loss_warnings(network, record)
     return Applied(outcome, attempt.results, warnings, attempt.peer_warnings, losses)
+
+
+def _loss_warnings(network: DesiredNetwork, record: Record) -> list[Diagnostic]:
+    """Return one warning with the lines of the summary that take something away, if there are any."""
+    losses = record.reviewed.summary.losses
+    if not losses:
+        return []
+    lines = ["the task removes or replaces the following:", *few_lines(losses, _MOST_LOSSES)]
+    return [Diagnostic("network_loss", f"network {network.name}", "\n  ".join(lines))]
 
 
 def _groups_of_peers(network: DesiredNetwork) -> set[tuple[str, str]]:
@@ -265,13 +274,6 @@ class _Attempt:
             yield from resolver_warnings(self.client)
         if tables & {"ACL", "NAT", "Logical_Router_Port"}:
             yield from PeerReach(self.compiled).restrictions()
-
-    def losses(self) -> list[Diagnostic]:
-        """Return the warning about what the network loses."""
-        from .checks.losses import NetworkComparison, loss_warnings
-
-        keeps_chassis = not places(self.guards.elsewhere).isdisjoint(_CHASSIS_OF_PORTS)
-        return loss_warnings(self.network.name, NetworkComparison(self.compiled, keeps_chassis).losses())
 
     def _site_facts(
         self, physical: Optional[PhysicalSwitch], assigned: AssignedAddresses, others: ForeignRows, peering: Peering

@@ -93,11 +93,6 @@ class StoredNetwork:
                 routed.update({cidr: name for cidr in subnet.cidr if self.outside(cidr) == "routed"})
         return routed
 
-    @property
-    def route_prefixes(self) -> set[str]:
-        """The prefixes of all static routes."""
-        return {route.values["ip_prefix"] for route in self.rows.own("Logical_Router_Static_Route")}
-
     @cached_property
     def consents(self) -> dict[str, PeerConsent]:
         """This network's side of each link, by peer."""

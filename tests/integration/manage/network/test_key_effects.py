@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each key declares what its edits take from a network, and how they interrupt running workloads."""
+"""Each key declares how its edits interrupt running workloads."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 import yaml
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.checks import losses
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition import keys
 from ansible_collections.northbound.ovn.tests.support.generators.network_edits import RUNNING, edits
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_gateways
@@ -34,30 +33,21 @@ def test_each_key_is_declared() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("section", SECTIONS)
-def test_declared_effects_are_reported(site: Networks, section: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_declared_effects_are_reported(site: Networks, section: str) -> None:
     """Make each edit of a key while all workloads run, and take it back."""
-    lost: set[str] = set()
-    loss_warnings = losses.loss_warnings
-
-    def record_losses(network, found):
-        lost.update(loss.name for loss in found)
-        return loss_warnings(network, found)
 
     def interruptions(definition) -> set[str]:
         site.nb.transact({"op": "update", "table": "Logical_Switch_Port", "where": [], "row": {"up": True}})
         result = run_module("network", {**site.remotes, **definition, "prune_limit": "100%"}, warnings=True)
         return {entry["code"] for entry in result["interruptions"]}
 
-    monkeypatch.setattr(losses, "loss_warnings", record_losses)
-    observed = {key: {"losses": set(), "interruptions": set()} for key in SECTIONS[section].by_name}
+    observed: dict[str, set[str]] = {key: set() for key in SECTIONS[section].by_name}
     for edit in edits():
         if edit.section != section:
             continue
         interruptions({"name": RUNNING["name"], "state": "absent"})
         interruptions(RUNNING)
-        lost.clear()
-        observed[edit.key]["interruptions"] |= interruptions(edit.definition) | interruptions(RUNNING)
-        observed[edit.key]["losses"] |= lost
+        observed[edit.key] |= interruptions(edit.definition) | interruptions(RUNNING)
 
-    for key, effects in observed.items():
-        assert {kind: sorted(codes) for kind, codes in effects.items()} == DECLARED[section][key], key
+    for key, codes in observed.items():
+        assert sorted(codes) == DECLARED[section][key], key

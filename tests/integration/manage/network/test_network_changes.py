@@ -226,34 +226,34 @@ GUARDED = {
     "peers": {"hub": {"cidr": "10.50.0.0/16", "subnets": ["web"], "load_balancers": ["dir"]}},
 }
 REJECTS = "rejects any protocol to workload db-1, 10.0.0.0/8, except 10.2.0.9"
-# Edits of that network, their lines, and the warning about their losses.
-GUARDED_EDITS: list[tuple[dict[str, Any], list[str], str]] = [
+# Edits of that network, their lines, and whether the warning about losses repeats these lines.
+GUARDED_EDITS: list[tuple[dict[str, Any], list[str], bool]] = [
     (
         {"workloads/db-2": {"subnet": "db", "groups": ["db"], "address": ["10.2.0.6", "fd00:2::6"], "names": ["pg"]}},
         ["+ workload db-2, 10.2.0.6, fd00:2::6, groups db, names pg"],
-        "",
+        False,
     ),
-    ({"workloads/web-3": WEB_3}, ["+ workload web-3, 10.1.0.7, groups web, backend of cache, website"], ""),
-    ({"workloads/db-1/floating_ip": "192.0.2.22"}, ["+ floating IP 192.0.2.22 of db-1"], ""),
+    ({"workloads/web-3": WEB_3}, ["+ workload web-3, 10.1.0.7, groups web, backend of cache, website"], False),
+    ({"workloads/db-1/floating_ip": "192.0.2.22"}, ["+ floating IP 192.0.2.22 of db-1"], False),
     (
         {"security_groups/guard/0/action": "drop"},
         [f"~ group guard: {REJECTS.replace('rejects', 'drops')}, logged (was: {REJECTS}, logged)"],
-        "",
+        True,
     ),
     (
         {"security_groups/guard/0/except": "10.2.0.0/24"},
         [f"~ group guard: {REJECTS.replace('10.2.0.9', '10.2.0.0/24')}, logged (was: {REJECTS}, logged)"],
-        f"removes or narrows rules that drop or reject: guard ({REJECTS})",
+        True,
     ),
     (
         {"security_groups/guard/1/ports": ["80-90"]},
         ["~ group guard: drops tcp 80-90 from group db (was: drops tcp 80 from group db)"],
-        "",
+        True,
     ),
     (
         {"security_groups/guard/1": None, "security_groups/guard/0": None},
         ["- group guard: drops tcp 80 from group db", f"- group guard: {REJECTS}, logged"],
-        f"removes or narrows rules that drop or reject: guard (drops tcp 80 from group db), guard ({REJECTS})",
+        True,
     ),
     (
         {"security_groups/guard/2/except": None},
@@ -263,36 +263,36 @@ GUARDED_EDITS: list[tuple[dict[str, Any], list[str], str]] = [
                 "allows any protocol to internet, except 203.0.113.0/24)"
             )
         ],
-        "widens rules of security groups: guard (now without the exception 203.0.113.0/24)",
+        True,
     ),
     (
         {"workloads/web-1/groups": ["web"]},
         ["~ workload web-1: groups web (was guard, web)"],
-        "takes workloads out of groups that drop or reject: web-1 (guard)",
+        True,
     ),
-    ({"unmatched": {"action": "reject", "log": True, "rate": 5}}, ["+ unmatched, action reject, log, rate 5"], ""),
+    ({"unmatched": {"action": "reject", "log": True, "rate": 5}}, ["+ unmatched, action reject, log, rate 5"], False),
     (
         {"workloads/ssh/routes": None, "workloads/ssh/names": None},
         ["~ workload ssh: routes none (was 172.16.0.0/16); names none (was jump)"],
-        "removes routes: 172.16.0.0/16; it removes DNS names: jump",
+        True,
     ),
-    ({"load_balancers/cache/names": ["redis"]}, ["~ load balancer cache: names redis (was none)"], ""),
-    ({"subnets/db/dhcp": False}, ["~ subnet db: dhcp false (was default)"], "turns off DHCP in subnets: db"),
+    ({"load_balancers/cache/names": ["redis"]}, ["~ load balancer cache: names redis (was none)"], False),
+    ({"subnets/db/dhcp": False}, ["~ subnet db: dhcp false (was default)"], True),
     (
         {"subnets/db/dhcp": {"router": False, "lease_time": 600, "bootfile_name": "pxe"}},
         ['~ subnet db: dhcp bootfile_name "pxe", lease_time 600, router false (was default)'],
-        "",
+        False,
     ),
-    ({"peers": None}, ["- peer hub, 10.50.0.0/16, subnets web, load_balancers dir"], "disconnects peers: hub"),
+    ({"peers": None}, ["- peer hub, 10.50.0.0/16, subnets web, load_balancers dir"], True),
     (
         {"peers/hub/cidr": "10.50.0.0/15", "peers/hub/subnets": ["db", "web"]},
         ["~ peer hub: cidr 10.50.0.0/15 (was 10.50.0.0/16); subnets db, web (was web)"],
-        "widens the links to peers: hub (now also its addresses 10.50.0.0/15, subnet db)",
+        False,
     ),
     (
         {"peers/hub/cidr": "10.50.0.0/24", "peers/hub/load_balancers": None},
         ["~ peer hub: cidr 10.50.0.0/24 (was 10.50.0.0/16); load_balancers none (was dir)"],
-        "",
+        True,
     ),
 ]
 # Commands of ovn-nbctl, and the first line of the task that resets them. The line of a row can follow.
@@ -375,10 +375,11 @@ def test_edits_of_deny_rules_routes_and_peers(site: Networks) -> None:
     assert list(filter(ROW_LINE.match, created)) == []
     assert_inverse(created, lines_of_undo(site, "shop"))
     wrong = []
-    for edits, lines, losses in GUARDED_EDITS:
+    for edits, lines, is_loss in GUARDED_EDITS:
         result = run(site, edited(guarded, edits), check=True)
         warnings = texts_of(result, "network_loss")
-        if (result["changes"], warnings) != (lines, [f"network shop: the task {losses}."] * bool(losses)):
+        expected = "\n  ".join(["network shop: the task removes or replaces the following:", *lines])
+        if (result["changes"], warnings) != (lines, [expected] * is_loss):
             wrong.append((edits, result["changes"], warnings))
     assert not wrong, "\n".join(map(str, wrong))
 

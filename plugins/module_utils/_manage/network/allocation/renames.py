@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Recognize renamed subnets and security groups, for the allocation, the warnings and the summary. Pure."""
+"""Recognize renamed subnets and security groups, for the allocation and the summary. Pure."""
 
 from __future__ import annotations
 

@@ -23,6 +23,7 @@ from ...._ovn.network.rule_records import RuleRecord
 from ...._ovn.network.rule_text import rule_text
 from ..definition.phrases import MANY, difference_text, forward_texts, names_text, natural_order, ports_text
 from .compare import RecordChange
+from .loss_lines import DEFAULT_IF_EMPTY, SummaryLine, is_lost, is_rule_lost
 
 _SIGNS = "+~-"  # in the order of their lines
 _WORDS = {
@@ -32,7 +33,6 @@ _WORDS = {
     "mac": "MAC address",
 }
 _WITHOUT_WORD = ("address", "cidr")  # in the line of an added or removed record
-_DEFAULT_IF_EMPTY = ("dhcp", "mtu", "port_security")
 _INDIVIDUAL = ("name", "address", "mac", "port", "floating_ip")  # no two workloads have the same value
 
 
@@ -40,39 +40,42 @@ class _Line(NamedTuple):
     """A line, and how it reads for many workloads.
 
     :param shared: the text after the names of all workloads that have the same one; `None` if it must stand alone.
+    :param loses: a line with `~` takes something away.
     """
 
     sign: str
     name: str
     text: str
     shared: Optional[str] = None
+    loses: bool = False
 
 
-def record_lines(changes: Sequence[RecordChange], before: NetworkRecords, after: NetworkRecords) -> list[str]:
+def record_lines(changes: Sequence[RecordChange], before: NetworkRecords, after: NetworkRecords) -> list[SummaryLine]:
     """Return the lines for all changes."""
     writer = _LineWriter(changes, before, after)
-    texts: list[str] = []
+    summary: list[SummaryLine] = []
     for topic in Topic:
         lines: list[_Line] = []
         for change in changes:
             if change.topic is topic:
                 lines += writer.lines(change)
         lines.sort(key=lambda line: natural_order(line.name))
-        texts += _joined(lines)
-    return texts
+        summary += _joined(lines)
+    return summary
 
 
-def _joined(lines: list[_Line]) -> Iterator[str]:
-    """Return the strings of some lines, and only one for many that are alike."""
+def _joined(lines: list[_Line]) -> Iterator[SummaryLine]:
+    """Return some lines, but only one for many that are alike."""
     alike: dict[tuple[str, Optional[str]], list[str]] = {}
     for line in lines:
         alike.setdefault((line.sign, line.shared), []).append(line.name)
     for line in lines:
         names = alike[line.sign, line.shared]
+        is_loss = line.sign == "-" or line.loses
         if line.shared is None or len(names) <= MANY:
-            yield f"{line.sign} {line.text}"
+            yield SummaryLine(f"{line.sign} {line.text}", is_loss)
         elif line.name == names[0]:
-            yield f"{line.sign} {len(names):,} workloads {names_text(names)}{line.shared}"
+            yield SummaryLine(f"{line.sign} {len(names):,} workloads {names_text(names)}{line.shared}", is_loss)
 
 
 class _LineWriter:
@@ -105,7 +108,8 @@ class _LineWriter:
         if fields:
             details = "; ".join(_changed_value(field, getattr(old, field), getattr(new, field)) for field in fields)
             shared = f": {details}" if isinstance(new, WorkloadRecord) else None
-            yield _Line("~", change.name, f"{_subject(change)}: {details}", shared)
+            loses = any(is_lost(field, getattr(old, field), getattr(new, field)) for field in fields)
+            yield _Line("~", change.name, f"{_subject(change)}: {details}", shared, loses)
         if isinstance(old, WorkloadRecord) and isinstance(new, WorkloadRecord):
             yield from _outside_lines("+", new, old, change.name)
             yield from _outside_lines("-", old, new, change.name)
@@ -129,7 +133,8 @@ class _LineWriter:
         new_texts = {rule: rule_text(rule, self._after.cidrs()) for rule in added}
         lines = []
         for old, new in _edited_rules(removed, added):
-            lines.append(_Line("~", change.name, f"{subject}: {new_texts.pop(new)} (was: {old_texts.pop(old)})"))
+            text = f"{subject}: {new_texts.pop(new)} (was: {old_texts.pop(old)})"
+            lines.append(_Line("~", change.name, text, loses=is_rule_lost(old, new)))
         lines += [_Line("+", change.name, f"{subject}: {text}") for text in new_texts.values()]
         lines += [_Line("-", change.name, f"{subject}: {text}") for text in old_texts.values()]
         yield from sorted(lines, key=lambda line: (_SIGNS.index(line.sign), line.text))
@@ -194,7 +199,7 @@ def _value_text(field: str, value: Any) -> str:
     if isinstance(value, bool):
         return "true" if value else "false"
     if not value:
-        return "default" if field in _DEFAULT_IF_EMPTY else "none"
+        return "default" if field in DEFAULT_IF_EMPTY else "none"
     if not isinstance(value, tuple):
         return str(value)
     if field == "forward":

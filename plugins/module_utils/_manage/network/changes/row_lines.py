@@ -11,11 +11,12 @@ from typing import Any
 from ...._ovn.network.rows import NetworkRow
 from ...topology.document.diff import RULES
 from ..definition.phrases import MANY, difference_text, names_text, natural_order
+from .loss_lines import SummaryLine
 from .row_changes import CellChange, ChangedRow
 from .rows import label_of
 
 
-def row_lines(changes: Iterable[ChangedRow]) -> Iterator[str]:
+def row_lines(changes: Iterable[ChangedRow]) -> Iterator[SummaryLine]:
     """Return a line for each change. Many equal ones share a line, unless their rows decide where packets go."""
     kinds: dict[tuple[str, str], list[ChangedRow]] = {}
     for change in changes:
@@ -28,7 +29,7 @@ def row_lines(changes: Iterable[ChangedRow]) -> Iterator[str]:
             yield from _shared_lines(table, sign, of_kind)
 
 
-def _shared_lines(table: str, sign: str, changes: list[ChangedRow]) -> Iterator[str]:
+def _shared_lines(table: str, sign: str, changes: list[ChangedRow]) -> Iterator[SummaryLine]:
     """Return one line for the rows that change in the same way."""
     by_details: dict[str, list[NetworkRow]] = {}
     for change in sorted(changes, key=lambda change: natural_order(_row_text(change.row))):
@@ -40,8 +41,9 @@ def _shared_lines(table: str, sign: str, changes: list[ChangedRow]) -> Iterator[
             yield _line(sign, f"{len(rows):,} {table} rows {names_text(map(label_of, rows))}", details)
 
 
-def _line(sign: str, subject: str, details: str) -> str:
-    return f"{sign} {subject}: {details}" if details else f"{sign} {subject}"
+def _line(sign: str, subject: str, details: str) -> SummaryLine:
+    text = f"{sign} {subject}: {details}" if details else f"{sign} {subject}"
+    return SummaryLine(text, is_loss=sign == "-")
 
 
 def _row_text(row: NetworkRow) -> str:

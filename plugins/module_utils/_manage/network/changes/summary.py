@@ -30,6 +30,7 @@ from ...topology.ownership.hashes import Hashes, HashRow
 from ...topology.planner.plan import TreePlan
 from .compare import compare_records
 from .lines import record_lines
+from .loss_lines import SummaryLine
 from .manual_edits import undone_edits
 from .new_names import NewNames
 from .other_rows import for_display, without_side_effects
@@ -64,7 +65,12 @@ def summarize(client: Client, plan: TreePlan, stored: HashRow) -> Summary:
         old, new = StoredNetwork(before), StoredNetwork(after)
         changes = list(map(PeerCells(old, new).with_causes, changes))
         lines = _lines(client.schema, plan, old, new, changes)
-    return Summary(lines, sorted(undone_edits(changes)), stored.operations(hashes))
+    return Summary(
+        lines=[line.text for line in lines],
+        losses=[line.text for line in lines if line.is_loss],
+        manual_edits=sorted(undone_edits(changes)),
+        operations=stored.operations(hashes),
+    )
 
 
 def _restored_hashes(plan: TreePlan) -> Optional[Hashes]:
@@ -101,17 +107,18 @@ def _has_own_rows(rows: NetworkRows) -> bool:
 
 def _lines(
     schema: Schema, plan: TreePlan, before: StoredNetwork, after: StoredNetwork, changes: Sequence[ChangedRow]
-) -> list[str]:
+) -> list[SummaryLine]:
     new_names = NewNames(before, after)
     renamed = new_names.applied_to(before.records)
-    lines = [*new_names.lines(), *record_lines(compare_records(renamed, after.records), renamed, after.records)]
+    lines = list(map(SummaryLine, new_names.lines()))
+    lines += record_lines(compare_records(renamed, after.records), renamed, after.records)
 
     other_rows = list(without_side_effects(changes, plan.ownership.elsewhere))
     if not lines and not other_rows:  # the site or a peer has changed what the generator writes
         other_rows = list(changes)
     names = _names(plan, before, after) if other_rows else {}
     lines += row_lines(for_display(change, schema, names) for change in other_rows)
-    return [printable(" ".join(line.splitlines())) for line in lines]
+    return [line._replace(text=printable(" ".join(line.text.splitlines()))) for line in lines]
 
 
 def _names(plan: TreePlan, before: StoredNetwork, after: StoredNetwork) -> dict[str, str]:

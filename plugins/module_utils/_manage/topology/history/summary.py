@@ -15,10 +15,12 @@ class Summary(NamedTuple):
     """A change in the user's words.
 
     :param lines: all changes of a network; none for another document.
+    :param losses: the lines that take something away.
     :param manual_edits: the manual edits that the change undoes.
     :param operations: store the hashes with which the next change is compared.
     """
 
     lines: Sequence[str] = ()
+    losses: Sequence[str] = ()
     manual_edits: Sequence[str] = ()
     operations: Sequence[Operation] = ()
