@@ -71,7 +71,7 @@ STORE = {
         "guest": {"subnet": "web", "groups": ["guests"], "address": "10.10.1.6"},
         "vpn": {"subnet": "web", "routes": ["172.16.0.0/16"], "address": "10.10.1.7", "groups": []},
         "redis": {"subnet": "cache", "address": "10.10.2.5", "groups": []},
-        "desk": {"subnet": "office", "address": "10.10.0.5"},
+        "desk": {"subnet": "office", "address": "10.10.0.5", "groups": []},
     },
     "security_groups": {
         "web": [
