@@ -201,7 +201,7 @@
       repeat: true
     backup_not_written:
       level: inform
-      meaning: A change has no backup, so it cannot be undone.
+      meaning: A rollback could not save the rows that it replaces.
     backup_of_other_site:
       level: inform
       meaning: A backup comes from another site.
@@ -226,7 +226,7 @@
       meaning: A change undoes an edit that was made outside the documents.
     owner_in_other_repository:
       level: inform
-      meaning: A task takes an owner over from another repository.
+      meaning: A task changes a repository's owner, or takes it over.
     owner_without_directory:
       level: inform
       meaning: An owner of this repository has rows, but no directory.
@@ -774,9 +774,6 @@
     interruption:
       level: inform
       meaning: A change interrupts running workloads.
-    prune_removes_running_ports:
-      level: inform
-      meaning: "`prune` removes ports that are up."
     service_not_running:
       level: inform
       meaning: A service is not running after a role has started it.

@@ -15,12 +15,10 @@ options:
     description:
       - Whether to save the owner's rows to C(backup_file) before a change. The backup also includes any values that the
         task changes in other rows. You need this file to roll back with O(northbound.ovn.topology#module:undo).
-      - With V(true), the task backs up every change. If the backup fails, the task changes nothing.
-      - If you omit this option, the task still writes a backup before it changes another owner's rows. A task that
-        describes all of its owner's rows also writes a backup before it removes a row or replaces a value. If such an
-        automatic backup fails, the task warns and continues. To disable all backups, set V(false) explicitly.
+      - By default, a task that describes all of its owner's rows backs up every change. A partial document gets a
+        backup only if it changes another owner's rows, or with V(true). V(false) turns backups off.
+      - If the backup fails, the task changes nothing. Only a rollback warns and continues.
     type: bool
-    default: false
   backup_dir:
     description:
       - Directory for the backups, on the host that runs the module. Each owner gets a subdirectory. Other users must
@@ -43,24 +41,26 @@ options:
     type: str
   only_own:
     description:
-      - Fail if the task would change an existing row that does not belong to the task's owner, such as a row created by
-        another team or by Neutron.
+      - Fail if the task would change a row of another owner, or one that Neutron, ovn-kubernetes, Incus or LXD has
+        marked. Other rows without an owner can be changed.
       - The task also fails if it would attach a rule, route, load balancer or DNS row to another owner's row, add a
-        port to another owner's router or M(northbound.ovn.network) subnet, or add a rule for another owner's port.
-        Without this option, these changes only cause a warning.
+        port to another owner's router or M(northbound.ovn.network) subnet, add a rule for another owner's port, take an
+        address that another owner relies on, or change an owner that belongs to a O(repository).
       - The task can still add ports and their ACLs to other switches, and can attach anything to rows without an owner.
+      - With V(false), these changes only cause a warning. A task without an owner is not checked.
     type: bool
-    default: false
+    default: true
   protect_running:
     description:
-      - Fail before writing anything if the change would interrupt a running workload. The check also runs in check
-        mode. Without this option, the task only warns.
-      - This option applies to network definitions and their rollbacks, not to topology documents.
+      - Fail before writing anything, also in check mode, if the change would cut off a running workload for longer than
+        it takes to reconnect. With V(false), the task only warns.
+      - Brief interruptions and the explicit removal of all rows only cause a warning. A task without an owner is not
+        checked.
     type: bool
-    default: false
+    default: true
   allow_interruptions:
     description: Names of the workloads that the task may interrupt despite O(protect_running), or V(all). For a renamed
-      workload, use the old name.
+      workload, use the old name. In a topology document, a workload's name is that of its port.
     type: list
     elements: str
     default: []
@@ -68,8 +68,9 @@ options:
     description:
       - Name of the repository that contains the owner's document. The C(apply) playbook sets this option, so that the
         C(drift) playbook can detect an owner whose directory was deleted.
-      - If a different repository is recorded for the owner, the task warns. With O(only_own), the task fails if it
-        would also change a row.
+      - If a repository is recorded for the owner, a task that omits this option or names another repository cannot
+        change the owner's rows; see O(only_own). Rollbacks are always possible. A task without a change moves the owner
+        to its repository, with a warning.
       - The name is stored in the Northbound for as long as the owner has rows. If the playbook no longer manages the
         owner, pass an empty string to remove the name.
     type: str

@@ -248,7 +248,6 @@ EXAMPLES = r"""
 - name: Create the shop network
   northbound.ovn.network:
     name: shop
-    only_own: true
     uplink: {network: public, gateway: 192.0.2.254/24, addresses: 192.0.2.10-192.0.2.99, dns: [192.0.2.53]}
     subnets:
       web: {cidr: 10.1.0.0/24}
@@ -348,6 +347,7 @@ interruptions:
     port: {description: The workload's port after the change; empty if the workload is removed., type: str}
     code: {description: "The kind of interruption, such as V(port), V(gateways) or V(removed).", type: str}
     message: {description: "The effect, and how to avoid it.", type: str}
+    guarded: {description: Whether O(protect_running) requires a confirmation for it., type: bool}
 changes:
   description:
     - A summary of the change in terms of the network definition, with one line for each entry that the task adds

@@ -105,7 +105,8 @@ options:
         referenced by the document. For example, you cannot prune a switch in which another owner has ports. The error
         message lists the rows.
       - Rows that C(ovn-ic) manages are never removed.
-      - The task warns if it removes ports that are up.
+      - The removal of a running port needs a confirmation; see O(protect_running). An empty document with
+        O(prune_limit=100%) needs none.
     type: bool
     default: false
   prune_limit:
@@ -118,15 +119,14 @@ options:
     description:
       - Roll back the last change of O(owner), instead of applying O(document) or O(src). The module applies the backup
         from before that change with O(exact). The task fails if the backup is not in O(backup_dir) on this host.
-      - A rollback is backed up like any other change, so a second rollback reapplies the original change. If that
-        backup cannot be written, the task warns and continues.
+      - If the last change is a rollback, the task changes nothing and returns RV(already_undone).
       - The rollback also reverts later changes, such as a port that was disabled by hand. A warning lists these
         changes.
     type: bool
     default: false
   adopt:
     description: Also mark existing rows that have no owner, so that O(prune) removes them when they are no longer in
-      the document. Mutually exclusive with O(only_own).
+      the document.
     type: bool
     default: false
   batch:
@@ -220,9 +220,13 @@ msg:
   description: The command that rolls back the change.
   returned: if a change was written with a backup
   type: str
+already_undone:
+  description: The owner's last change is a rollback, so the task has changed nothing.
+  returned: with O(undo), in that case
+  type: bool
 interruptions:
-  description: The running workloads that the rollback interrupts, as in M(northbound.ovn.network).
-  returned: when the task restores the backup of a network
+  description: The running workloads that the change interrupts, as in M(northbound.ovn.network).
+  returned: if there are any, and when the task restores the backup of a network
   type: list
   elements: dict
 changes:
@@ -308,10 +312,8 @@ def main() -> None:
             **MATCH_SPEC,
             **REFUSE_SPEC,
         },
-        mutually_exclusive=[("document", "src"), ("adopt", "only_own")],
-        required_if=[
-            (option, True, ("owner",)) for option in ("prune", "exact", "adopt", "only_own", "backup", "undo")
-        ],
+        mutually_exclusive=[("document", "src")],
+        required_if=[(option, True, ("owner",)) for option in ("prune", "exact", "adopt", "backup", "undo")],
         required_by={"repository": ("owner",)},
     )
     refuse_repeated_keys(module)

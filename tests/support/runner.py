@@ -37,7 +37,6 @@ REMOVALS = (
     "network_loss",
     "backup_written",
     "prune_breaks_reference",
-    "prune_removes_running_ports",
 )
 _CODE_AT_END = re.compile(r" \[(\w+)\]$")
 _ACCEPTED = re.compile(r"[\d,]+ accepted warnings?: ")

@@ -24,7 +24,7 @@ from .._base.ovsdb.client import Client
 from .._manage.repository.parsed import ParsedDocument
 from .._manage.rows.expected import ExpectedRows
 from .._manage.topology.apply import TopologyOutcome
-from .._manage.topology.document.diff import count
+from .._manage.topology.document.diff import count, digest
 from .._manage.topology.history.backup_files import Backups
 from .._manage.topology.history.interruption import Interruption, interruption_lines
 from .._manage.topology.history.last_change import last_change
@@ -48,14 +48,29 @@ def manage_document(module: AnsibleModule) -> dict[str, Any]:
     params = module.params
     owner = params["owner"]
     _check_options(params)
+    if owner is None and params["only_own"] and "only_own" in module.written:
+        raise InvalidValue("needed for only_own, which keeps owners apart", option="owner")
     request = request_of(module, owner)
     if request.backups and params["undo"]:
         with closing(northbound(params)) as client:
-            undone, file = last_change(journal_of_site(client, params), owner, request.backups)
+            journal = journal_of_site(client, params)
+        if journal.is_rolled_back(owner):
+            return _already_undone(owner)
+        undone, file = last_change(journal, owner, request.backups)
         request = replace(request, undone=undone)
         params.update(src=str(file), exact=True, prune_limit=params["prune_limit"] or "100%")
     with recorded(module, request) as record:
         return _apply(module, record)
+
+
+def _already_undone(owner: str) -> dict[str, Any]:
+    return {
+        "changed": False,
+        "already_undone": True,
+        "counts": count([]),
+        "digest": digest(owner, []),
+        "msg": f"The last change of {owner} is already rolled back. To go back further, apply an older backup.",
+    }
 
 
 def request_of(module: AnsibleModule, owner: Optional[str]) -> ChangeRequest:
@@ -68,7 +83,7 @@ def request_of(module: AnsibleModule, owner: Optional[str]) -> ChangeRequest:
         comment=params["comment"] or "",
         reviewed=params["digest"],
         backups=_backups(module, owner) if owner else None,
-        requires_backup=bool(params["backup"]) and not params.get("undo"),
+        backs_up_parts=bool(params["backup"]),
         repository=params["repository"],
         gate=module.gate,
         summarize=summarize_change,
@@ -111,7 +126,7 @@ def summarize_change(client: Client, plan: TreePlan, in_repository: bool = False
 
 
 def interruptions_of_network(params: dict[str, Any], client: Client, plan: TreePlan) -> list[Interruption]:
-    """Return the running workloads of a network that a change interrupts, whatever kind of document makes it."""
+    """Return the running workloads that a change interrupts, whatever kind of document makes it."""
     if not plan.ownership.owner:
         return []
     from .._manage.network.changes.interruptions import find_interruptions
@@ -144,7 +159,7 @@ def _backups(module: AnsibleModule, owner: str) -> Optional[Backups]:
     """Return the backups of an owner; `None` if the task wants none."""
     params = module.params
     is_undo = params.get("undo")
-    if "backup" in module.written and not params["backup"] and not is_undo:
+    if params["backup"] is False and not is_undo:
         return None
     backups = Backups(params["backup_dir"], owner, params["backup_keep"])
     if params["backup"] or is_undo:
@@ -222,7 +237,9 @@ def result_of(module: AnsibleModule, outcome: TopologyOutcome, record: Record, h
     """Return the result of a task, with a diff below this header."""
     result = {"changed": bool(outcome.changes), "counts": count(outcome.changes), "digest": record.reviewed.digest}
     if record.backup_file:
-        result.update(backup_file=record.backup_file, msg=how_to_undo(record))
+        result["backup_file"] = record.backup_file
+    if record.backup_file and not record.request.undone:
+        result["msg"] = how_to_undo(record)
     if outcome.plans[-1].ownership.exact:
         result["unowned"] = outcome.plans[-1].unowned
     lines = list(record.reviewed.summary.lines)

@@ -90,10 +90,10 @@ BACKUP_DIR = "~/.local/state/northbound.ovn/topology"
 # For modules that record and back up the change of an owner.
 RECORD_SPEC: dict[str, Any] = {
     "prune_limit": {"type": "str"},
-    "only_own": {"type": "bool", "default": False},
-    "protect_running": {"type": "bool", "default": False},
+    "only_own": {"type": "bool", "default": True},
+    "protect_running": {"type": "bool", "default": True},
     "allow_interruptions": {"type": "list", "elements": "str", "default": []},
-    "backup": {"type": "bool", "default": False},
+    "backup": {"type": "bool"},
     "backup_dir": {"type": "path", "default": BACKUP_DIR},
     "backup_keep": {"type": "int", "default": 20},
     **{option: {"type": "str"} for option in ("digest", "site", "user", "comment", "repository")},

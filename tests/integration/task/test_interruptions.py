@@ -49,10 +49,10 @@ def _runs(site: Networks, directory: Path) -> RepositoryRuns:
 
 
 def test_module_warns_or_refuses(site: Networks) -> None:
-    (interruption,) = site.apply(RENAMED, check=True, warns=LINE)["interruptions"]
+    (interruption,) = site.apply({**RENAMED, "protect_running": False}, check=True, warns=LINE)["interruptions"]
     assert (interruption["workload"], interruption["code"]) == ("db-1", "port")
 
-    guarded = {**RENAMED, "protect_running": True, "allow_interruptions": ["stopped"]}
+    guarded = {**RENAMED, "allow_interruptions": ["stopped"]}
     for check in (True, False):
         assert LINE in run_module("network", {**site.remotes, **guarded}, check=check, fails="would_interrupt")["msg"]
     assert site.apply({**guarded, "allow_interruptions": ["db-1"]}, warns=LINE)["changed"]
@@ -84,7 +84,7 @@ def test_needed_workload_must_stay_bound(runs: RepositoryRuns, site: Networks) -
 def test_subnet_keeps_its_gateway_and_switch(site: Networks) -> None:
     switch = site.nb.row("Logical_Switch", ["name", "==", "shop-main"])["_uuid"]
     for definition in (shop(cidr="10.1.0.0/23"), shop("apps", "10.1.0.0/16")):
-        result = site.apply({**definition, "protect_running": True})
+        result = site.apply(definition)
         assert not [line for line in result["changes"] if "Logical_" in line]
         assert not site.apply(definition)["changed"]
     assert site.nb.row("Logical_Switch", ["name", "==", "shop-apps"])["_uuid"] == switch
@@ -98,7 +98,7 @@ def test_prefix_that_goes_to_another_subnet(site: Networks) -> None:
     site.apply(shop(cidr="10.1.0.0/23"))
     subnets = {"main": {"cidr": "10.1.1.0/24"}, "new": {"cidr": "10.1.0.0/24"}}
     workloads = {"db-1": {"subnet": "main", "floating_ip": "auto", "groups": []}}
-    site.apply(shop(subnets=subnets, workloads=workloads), warns="it looks for 10.1.0.0/24 in its own subnet")
+    site.refused(shop(subnets=subnets, workloads=workloads), "it looks for 10.1.0.0/24 in its own subnet")
 
 
 def test_forward_moves_to_another_running_workload(site: Networks) -> None:
@@ -121,7 +121,8 @@ def test_recipe_for_a_new_provider_range(site: Networks) -> None:
     uplink = {**UPLINK, "gateway": "203.0.113.1/24", "addresses": "203.0.113.10-203.0.113.99"}
     workloads = {"db-1": {"floating_ip": "203.0.113.11"}, "stopped": {}}
     site.apply(
-        shop(uplink={**uplink, "address": "203.0.113.10"}, workloads=workloads), warns="loses the public address"
+        shop(uplink={**uplink, "address": "203.0.113.10"}, workloads=workloads, allow_interruptions="db-1"),
+        warns="loses the public address",
     )
     unpinned = site.apply(shop(uplink=uplink))
     assert (unpinned["changed"], unpinned["addresses"]["workloads"]) == (False, inside)
@@ -129,13 +130,14 @@ def test_recipe_for_a_new_provider_range(site: Networks) -> None:
 
 def test_empty_document_removes_a_running_workload(runs: RepositoryRuns) -> None:
     runs.documents["shop"] = {}
-    runs.apply("db-1 on gw1: it is removed", protect_running=True)
+    runs.apply("db-1 on gw1: it is removed", protect_running=True, prune_limit="1000")
+    runs.apply(protect_running=True, prune_limit="100%")
 
 
 def test_stricter_link_local_addresses(site: Networks) -> None:
     subnet = {"cidr": ["10.1.1.0/24", "fd00:1::/64"]}
     site.apply(shop(subnets={"main": subnet}))
-    site.apply(shop(subnets={"main": {**subnet, "link_local": "eui64"}}), warns="db-1 on gw1: it loses IPv6 unless")
+    site.refused(shop(subnets={"main": {**subnet, "link_local": "eui64"}}), "db-1 on gw1: it loses IPv6 unless")
 
 
 def test_backend_without_egress_rules_keeps_its_uplink(site: Networks) -> None:
@@ -147,7 +149,7 @@ def test_backend_without_egress_rules_keeps_its_uplink(site: Networks) -> None:
         )
 
     site.sb.ctl("lsp-bind", "stopped", "gw2")
-    run_module("network", {**site.remotes, **website("db-1", "stopped")}, warnings=True)
+    run_module("network", {**site.remotes, **website("db-1", "stopped"), "protect_running": False}, warnings=True)
     result = site.apply(website("stopped"), warns="no longer a backend")
     assert [entry["code"] for entry in result["interruptions"]] == ["backend"]
 
@@ -166,10 +168,10 @@ def test_last_workload_of_the_third_chassis(runs: RepositoryRuns, site: Networks
     assert "shop-to-uplink" in warning
 
 
-def test_refusal_names_the_chassis_with_a_small_mtu(runs: RepositoryRuns, site: Networks) -> None:
+def test_chassis_with_a_small_mtu_stops_no_run(runs: RepositoryRuns, site: Networks) -> None:
     site.sb.ctl("set", "Chassis", "elsewhere", 'other_config:ovn-cms-options="northbound.ovn:underlay_mtu=1400"')
     runs.commit(shop())
-    runs.apply("its MTU drops to 1342", protect_running=True)
+    assert "its MTU drops to 1342" in str(runs.apply(protect_running=True).lines)
     assert "the tunnels of elsewhere leave only 1342" in str(runs.warnings)
     assert runs.repeated == ["mtu_lowered"]
 
@@ -182,3 +184,93 @@ def test_answer_names_the_rule_of_a_peer_that_loses_its_group(runs: RepositoryRu
     runs.commit(shop(peers=peers, security_groups={"sql": []}))
     runs.apply(check=True)
     assert "peer_group_missing" in runs.repeated
+
+
+CLOSED = {"groups": []}
+PUBLIC = {**CLOSED, "floating_ip": "192.0.2.50"}
+PINNED = {"mac": "02:00:00:00:00:11", "address": "10.1.1.11"}
+SHARED = {"port_security": ["10.1.1.100"]}
+# The edit of two running workloads, and whether it needs a confirmation.
+EDITS = {
+    "floating IP removed": ({"db-1": PUBLIC}, {"db-1": {}}, True),
+    "floating IP moved": ({"db-1": PUBLIC}, {"stopped": PUBLIC}, False),
+    "floating IP moved to a new workload": ({"db-1": PUBLIC}, {"new": PUBLIC}, True),
+    "shared address removed": ({"db-1": SHARED}, {}, True),
+    "shared address moved": ({"db-1": SHARED}, {"stopped": SHARED}, False),
+    "forward removed": ({"db-1": {"forward": {2222: 22}}}, {}, True),
+    "forward to another port": ({"db-1": {"forward": {2222: 22}}}, {"db-1": {"forward": {2222: 23}}}, False),
+    "egress rule removed": ({"db-1": {"groups": ["out"]}}, {"db-1": {"groups": ["in"]}}, False),
+}
+
+
+@pytest.mark.parametrize(("before", "after", "is_guarded"), EDITS.values(), ids=EDITS)
+def test_only_lasting_harm_is_guarded(site: Networks, before: dict, after: dict, is_guarded: bool) -> None:
+    def task(workloads: dict[str, Any]) -> dict[str, Any]:
+        groups = {"out": [{"direction": "egress"}], "in": [{"direction": "ingress"}]}
+        return {**site.remotes, **shop(workloads={"db-1": {}, "stopped": {}, **workloads}, security_groups=groups)}
+
+    run_module("network", {**task(before), "protect_running": False}, warnings=True)
+    site.sb.ctl("lsp-bind", "stopped", "gw2")
+    result = run_module("network", task(after), fails="would_interrupt" if is_guarded else "", warnings=True)
+    assert "db-1 on gw1: " in str(result)
+
+
+def test_edits_of_the_whole_network(site: Networks) -> None:
+    behind_nat = {"workloads": {"db-1": {}}}
+    run_module("network", {**site.remotes, **shop(**behind_nat), "protect_running": False}, warnings=True)
+    site.apply(shop(**behind_nat, uplink={**UPLINK, "address": "192.0.2.77"}), warns="loses the public address")
+    site.refused(shop(**behind_nat, subnets={"main": {"cidr": "10.1.1.0/24", "outside": "none"}}), "shop/db-1")
+    site.refused(shop(**behind_nat, subnets={"main": {"cidr": "10.1.1.0/24", "mtu": 1300}}), "its MTU drops")
+    site.refused({"name": "shop", "subnets": {}, "prune_limit": "100%"}, "it is removed")
+    site.apply({"name": "shop", "state": "absent"}, warns="it is removed")
+
+
+def test_unchanged_task_is_never_stopped(site: Networks) -> None:
+    site.nb.ctl("lsp-set-addresses", "db-1", "02:00:00:00:00:99 10.1.1.99")
+    (mac, _address) = site.apply(shop(workloads={"db-1": PINNED}, protect_running=False), warns="db-1")["interruptions"]
+    assert mac["guarded"]
+    site.nb.ctl("lsp-set-addresses", "db-1", "02:00:00:00:00:99 10.1.1.99")
+    site.apply(shop(workloads={"db-1": PINNED}), warns="its MAC address becomes")
+
+
+def document(port: dict[str, Any] | None, gateway: str = "10.9.0.1/24", vlan: int | None = 5) -> dict[str, Any]:
+    ports = [{"name": "lan-edge", "type": "router", "addresses": ["router"], "options": {"router-port": "edge-lan"}}]
+    if port is not None:
+        ports.append({"name": "vm", "addresses": ["02:00:00:00:00:01 10.9.0.2"], **port})
+    if vlan:
+        localnet = {"name": "wire", "type": "localnet", "addresses": ["unknown"], "tag_request": vlan}
+        ports.append({**localnet, "options": {"network_name": "public"}})
+    router = {"name": "edge", "ports": [{"name": "edge-lan", "mac": "02:00:00:00:01:01", "networks": [gateway]}]}
+    return {"logical_switches": [{"name": "lan", "ports": ports}], "logical_routers": [router]}
+
+
+DOCUMENT_EDITS = {
+    "its port is removed": document(None),
+    "it loses the MAC address": document({"addresses": ["02:00:00:00:00:02 10.9.0.2"]}),
+    "it loses the address 10.9.0.2": document({"addresses": ["02:00:00:00:00:01 10.9.0.3"]}),
+    "only gw2 may run it": document({"options": {"requested-chassis": "gw2"}}),
+    "its gateway 10.9.0.1 disappears": document({}, gateway="10.9.0.254/24"),
+    "it is disconnected from VLAN 5": document({}, vlan=None),
+}
+
+
+def test_documents_are_guarded(site: Networks) -> None:
+    task = {**site.remotes, "owner": "lab", "exact": True, "wait": "sb"}
+    run_module("topology", {**task, "document": document({})}, warnings=True)
+    for edit in DOCUMENT_EDITS.values():
+        run_module("topology", {**task, "document": edit}, check=True, warnings=True)
+
+    site.sb.ctl("lsp-bind", "vm", "gw1")
+    for words, edit in DOCUMENT_EDITS.items():
+        assert (
+            f"vm on gw1: {words}" in run_module("topology", {**task, "document": edit}, fails="would_interrupt")["msg"]
+        )
+    for harmless in (
+        {"enabled": False},
+        {"options": {"requested-chassis": "gw1,gw2"}},
+        {"addresses": ["02:00:00:00:00:01 10.9.0.2 10.9.0.3"]},
+    ):
+        edit = document(harmless, gateway="10.9.0.1/16")
+        assert "interruptions" not in run_module("topology", {**task, "document": edit}, check=True, warnings=True)
+    emptied = run_module("topology", {**task, "document": {}, "prune_limit": "100%"}, warnings=True)
+    assert [entry["guarded"] for entry in emptied["interruptions"]] == [False]

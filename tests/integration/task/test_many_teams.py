@@ -107,7 +107,7 @@ def test_shared_rows(nb: Ovsdb, sb: Ovsdb, directory: Path, monkeypatch: pytest.
     plans = runs.site(TEAMS).plan("review", diff=False, prune_limit="100%").plans
     assert [plan.owner for plan in plans] == TEAMS
     for plan in plans:
-        options = {**runs.options, **runs.documents[plan.owner], "prune_limit": "100%"}
+        options = {**runs.options, **runs.documents[plan.owner], "prune_limit": "100%", "repository": TEAMS[0]}
         alone = run_module("network", options, check=True, warnings=True)
         assert plan.counts == alone["counts"]
         assert unordered(to_data(plan.warnings)) == unordered(alone.get("diagnostics", []))

@@ -316,4 +316,10 @@ class _Attempt:
             "prune_limit": limit,
         }
         ownership = ownership_of(options_of_topology, rows.document, problems, derived=True)
-        return replace(ownership, new_names=new_names(rows, stored), repairs=repairs(rows), users_part=rows.raw_part)
+        return replace(
+            ownership,
+            removes_all=self.guards.is_absent,
+            new_names=new_names(rows, stored),
+            repairs=repairs(rows),
+            users_part=rows.raw_part,
+        )

@@ -12,7 +12,6 @@ from ..._base.diagnostic import Diagnostic
 from ..._base.errors import SchemaMismatch
 from ..._base.ovsdb.client import Client, guard_existence
 from ..._base.ovsdb.schema import Schema
-from ..._base.text import few
 from ..._ovn.tables.declare import Ref
 from ..rows.current import Current
 from ..rows.expected import ExpectedRows
@@ -260,26 +259,15 @@ class _Planning:
         if not self._removed:
             return
         from ..rows.removal import Removed, dependents, warnings
-        from .checks.losses import removes_subnets, running_ports
+        from .checks.losses import running_ports
 
         client = self._client
-        ownership = self._ownership
         gone = {uuid: Removed(row.kind.entity.table, row.label) for uuid, row in self._removed.items()}
         for dependent in dependents(client, gone):
             problem = f"{dependent.names} still has a {dependent.table}, with which ovn-northd would stop"
             self._problems.add("prune", problem, f"remove the {dependent.table} first")
         self._current.warnings += warnings(client, gone, self._rewritten_columns())
-        is_network = ownership.is_network or removes_subnets(self._plan.changes)
-        self._plan.stopped_ports = running_ports(client, self._removed, only_workloads=is_network)
-        reports_interruptions = is_network and (ownership.derived or ownership.restored)
-        if self._plan.stopped_ports and not reports_interruptions:
-            self._current.warnings.append(
-                Diagnostic(
-                    "prune_removes_running_ports",
-                    "",
-                    f"prune removes ports that are up, so their traffic stops: {few(self._plan.stopped_ports)}",
-                )
-            )
+        self._plan.stopped_ports = running_ports(client, self._removed)
 
     def _rewritten_columns(self) -> set[tuple[str, str]]:
         """Return the uuid and name of each column that the plan changes in an existing row."""

@@ -127,8 +127,7 @@ class RepositoryTask:
         def request_for(document: OwnerDocument) -> ChangeRequest:
             # Old backups must stay until the transaction is committed.
             backups = Backups(self.params["backup_dir"], document.owner, keep=0)
-            is_required = self.params["backup"] and not document.undone
-            return replace(self._request(document), run=run, backups=backups, requires_backup=is_required, **fields)
+            return replace(self._request(document), run=run, backups=backups, **fields)
 
         plan = RepositoryWriter(self.client, partial(self._new_plan, request_for), documents, digests).write()
         for owner, change in plan.changes.items():

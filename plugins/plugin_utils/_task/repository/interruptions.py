@@ -10,6 +10,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.text import f
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
     confirmation,
     interruption_lines,
+    unconfirmed,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import SitePlan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_variables import Variables
@@ -23,10 +24,10 @@ _UNBINDING = ("port", "chassis")
 def check_interruptions(planned: SitePlan, variables: Variables) -> None:
     """Fail if the run has not confirmed an interruption that is guarded, or that detaches a tested workload."""
     interruptions = planned.interruptions
-    unconfirmed = [entry for entry in interruptions if not entry.is_among(variables.allow_interruptions)]
+    open_entries = unconfirmed(interruptions, variables.allow_interruptions)
     needed = planned.tested_ports
-    detached = [entry.workload for entry in unconfirmed if entry.code in _UNBINDING and entry.port in needed]
-    if not detached and not (unconfirmed and variables.protect_running):
+    detached = [entry.workload for entry in open_entries if entry.code in _UNBINDING and entry.port in needed]
+    if not detached and not (open_entries and variables.protect_running):
         return
 
     lines = [*change_lines(planned, has_diff=False), *interruption_lines(interruptions)]

@@ -115,8 +115,9 @@ def test_assigned_address(bench: Bench) -> None:
 def test_pruned_rows(bench: Bench) -> None:
     """A new port can take the address of a pruned one. Without it, the floating IP of another owner leads nowhere."""
     _shop(bench)
-    (border,) = _warnings(bench, "topology", {"owner": "other", "document": _document({"nat": [CASES["floating"]]})})
-    assert "set only_own" in border
+    floating = {"owner": "other", "only_own": False, "document": _document({"nat": [CASES["floating"]]})}
+    (border,) = _warnings(bench, "topology", floating)
+    assert "other adds the NAT" in border
     document = copy.deepcopy(SHOP)
     args = {"owner": "shop", "prune": True, "document": document}
     ports = document["logical_switches"][1]["ports"]

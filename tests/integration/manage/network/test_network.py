@@ -310,6 +310,7 @@ def test_running_workload_gets_a_new_address(site: Networks) -> None:
     def pinned(cidr: list[str], running: str, stopped: str) -> dict[str, Any]:
         return {
             "name": "a",
+            "protect_running": False,
             "subnets": {"a": {"cidr": cidr}},
             "workloads": {"running": {"address": running}, "stopped": {"address": stopped}},
         }
@@ -327,7 +328,7 @@ def test_messages_have_the_keys_of_the_network(site: Networks) -> None:
     site.apply(shop())
     ctl(site.nb, ["set Logical_Switch_Port db-1 up=true"])
     site.apply(
-        shop(workloads={"db-1": None}),
+        shop(workloads={"db-1": None}, allow_interruptions="db-1"),
         warns="db-1: it is removed from the network",
     )
     ctl(site.nb, ["lsp-add shop-db by-hand"])

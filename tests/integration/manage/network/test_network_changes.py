@@ -426,7 +426,7 @@ def test_whole_network(site: Networks) -> None:
     unchanged = run(site, options)
     assert (unchanged["changes"], "prepared" in unchanged["diff"]) == ([], False)
     assert_inverse(lines, site.undo("shop")["changes"])
-    assert site.undo("shop")["changes"] == lines
+    assert run(site, options)["changes"] == lines
     assert_inverse(lines, run(site, {"name": "shop", "state": "absent"})["changes"])
 
 

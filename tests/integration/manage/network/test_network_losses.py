@@ -134,7 +134,7 @@ def test_losses_are_named_and_undone(site: Networks) -> None:
 def test_changes_that_lose_nothing(site: Networks) -> None:
     site.apply(BANK)
     added = site.apply(changed(BANK, ("workloads", "db-2"), {"subnet": "db", "groups": ["db"]}))
-    assert "backup_file" not in added
+    assert "backup_file" in added
     renamed = changed(
         changed(BANK, ("workloads", "web-1"), DROPPED),
         ("workloads", "www"),
@@ -229,13 +229,12 @@ def test_backup_that_cannot_be_written(site: Networks, directory: Path, monkeypa
     before = site.export()
     site.apply(smaller)
     monkeypatch.setattr(backup_files, "create_private", full)
-    assert "No space left on device; the change has no backup" in str(warning_texts(site.undo("shop", **where)))
-    assert site.export() == before
-    assert (
-        "nothing was changed"
-        in run_module("network", {**site.remotes, **smaller, "backup": True}, fails="invalid_value")["msg"]
+    assert "No space left on device; the rollback itself has no backup" in str(
+        warning_texts(site.undo("shop", **where))
     )
-    assert "undo it" not in losses(site.apply(smaller, warns="the change has no backup, and cannot be undone"))
+    assert site.export() == before
+    assert "nothing was changed" in run_module("network", {**site.remotes, **smaller}, fails="invalid_value")["msg"]
+    assert site.export() == before
     site.apply(shop(state="absent", backup=False, **where))
     assert len([*directory.glob("backups/*/*")]) == 1
 

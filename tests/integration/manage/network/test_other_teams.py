@@ -57,12 +57,12 @@ def apply(site: Networks, definition: dict[str, Any], **options: Any) -> dict[st
 )
 def test_pinned_address(site: Networks, first: dict[str, Any], second: dict[str, Any], words: str) -> None:
     apply(site, first)
-    site.refused({**second, "only_own": True}, words)
+    site.refused(second, words, "set only_own to false")
     if second is ON_TAKEN_ADDRESS:
-        assert warning_codes(apply(site, second, fails="stopped")) == ["duplicate_address"]
-    accepting = {**second, "accept_warnings": ["duplicate_address"]}
+        assert warning_codes(apply(site, {**second, "only_own": False}, fails="stopped")) == ["duplicate_address"]
+    accepting = {**second, "only_own": False, "accept_warnings": ["duplicate_address"]}
     assert "address_of_other_owner" in warning_codes(apply(site, accepting))
-    assert not apply(site, {**second, "only_own": True})["changed"]
+    assert not apply(site, second)["changed"]
 
 
 @pytest.mark.parametrize("outside", ["nat", "none"])
@@ -122,5 +122,5 @@ def in_switch(**port: Any) -> dict[str, Any]:
 )
 def test_port_in_a_string(site: Networks, document: dict[str, Any]) -> None:
     site.apply(team("red", subnets={"main": {"cidr": "10.2.0.0/24"}}))
-    site.refused(team("blue", document=document, only_own=True), "names the port red-", "of red")
-    assert "changes_other_owner" in warning_codes(apply(site, team("blue", document=document)))
+    site.refused(team("blue", document=document), "names the port red-", "of red")
+    assert "changes_other_owner" in warning_codes(apply(site, team("blue", document=document, only_own=False)))

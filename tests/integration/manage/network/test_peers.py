@@ -173,7 +173,7 @@ def test_consent_is_only_for_the_link(site: Networks) -> None:
     link(site, crm(), store())
     rule = {"direction": "to-lport", "priority": 2000, "match": "ip", "action": "allow"}
     site.refused(
-        {**store(), "document": {"logical_switches": [{"name": "crm-data", "acls": [rule]}]}}, "only_own refuses"
+        {**store(), "document": {"logical_switches": [{"name": "crm-data", "acls": [rule]}]}}, "set only_own to false"
     )
 
 

@@ -88,7 +88,7 @@ def test_running_guest_that_had_the_whole_subnet(site: Networks) -> None:
     site.apply(team("red", workloads={"web": {"port_security": ["10.1.0.0/24"]}}))
     site.nb.transact({"op": "update", "table": "Logical_Switch_Port", "where": [], "row": {"up": True}})
     narrowed = team("red", workloads={"web": {"port_security": ["10.1.0.100/24"]}})
-    result = run_module("network", {**site.remotes, **narrowed}, check=True, warnings=True)
+    result = run_module("network", {**site.remotes, **narrowed, "protect_running": False}, check=True, warnings=True)
     assert [entry["code"] for entry in result["interruptions"]] == ["further_addresses"]
 
 

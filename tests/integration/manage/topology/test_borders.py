@@ -104,16 +104,16 @@ def test_owners_share_a_switch(bench: Bench, site: Networks) -> None:
 
     site.topology(owner="provider", document={"logical_switches": [{"name": "lan", "ports": [{"name": "theirs"}]}]})
     for match in ('outport == "theirs"', 'inport == "vm" && ip', 'outport == "vm" || ip'):
-        bench.refused("topology", task(match), "only_own refuses")
+        bench.refused("topology", task(match), "web adds the ACL", "set only_own to false")
     for match in ('outport == "vm" && ip', "outport == @mine"):
         assert bench.module("topology", task(match))["changed"]
 
 
 def test_document_adds_a_rule(bench: Bench, site: Networks) -> None:
     task = {"owner": "web", "document": {"port_groups": [{"name": "pay_sg_db", "acls": [OPEN]}]}}
-    bench.refused("topology", {**task, "only_own": True}, "only_own refuses that web adds the ACL")
-    assert "of pay; set only_own" in str(warning_texts(site.topology(**task)))
-    assert not warning_texts(site.topology(**task, only_own=True)), "an unchanged row is never refused"
+    bench.refused("topology", task, "web adds the ACL", "set only_own to false")
+    assert "of pay" in str(warning_texts(site.topology(**task, only_own=False)))
+    assert not warning_texts(site.topology(**task)), "an unchanged row is never refused"
 
 
 @pytest.mark.parametrize(
@@ -197,7 +197,7 @@ def test_physical_subnet_beside_an_uplink(site: Networks) -> None:
         f'the port "lab-1" may use, by its port security, {TAKEN}, which belongs to',
     )
     site.refused({**lab(port_security=False), "only_own": True}, f"{TAKEN}, which belongs to")
-    site.apply(lab(port_security="192.0.2.48/30"), warns="unless they share it on purpose")
+    site.apply({**lab(port_security="192.0.2.48/30"), "only_own": False}, warns="unless they share it on purpose")
     # the port security of others refuses nothing
     site.apply(team("crm", only_own=True, workloads={"crm-1": {"floating_ip": "192.0.2.49", "groups": []}}))
     second = {"name": "web", "subnets": {"lan": LAN}}
@@ -239,7 +239,7 @@ def test_routed_subnet_of_another_network(site: Networks) -> None:
     site.apply(routed("web", "10.1.0.0/24"))  # pay has this subnet behind NAT
     site.apply(routed("far", "10.1.0.0/24", vlan=7))
     site.apply(
-        routed("lab", "10.1.0.128/25"),
+        {**routed("lab", "10.1.0.128/25"), "only_own": False},
         warns="belongs to the routed subnet 10.1.0.0/24 of web",
     )
 
@@ -262,6 +262,7 @@ def test_foreign_rules(bench: Bench, site: Networks) -> None:
     site.topology(
         owner="web",
         prune=False,
+        only_own=False,
         document={
             "logical_switches": [{"name": "pay-main", "ports": [{"name": "guest"}], "acls": [for_the_guest]}],
             "port_groups": [guest],
@@ -280,6 +281,7 @@ def test_foreign_rules(bench: Bench, site: Networks) -> None:
     site.topology(
         owner="web",
         prune=False,
+        only_own=False,
         document={"port_groups": [{"name": "pay_sg_db", "acls": [OPEN]}, {**guest, "acls": [OPEN]}]},
     )
     assert rules() == [
@@ -301,7 +303,9 @@ def test_repository_of_an_owner(bench: Bench, site: Networks) -> None:
         return dict(bench.module("topology_owner_info", {})["repositories"])
 
     assert not site.apply({**PAY, "repository": "networks"})["changed"]
-    site.apply(team("pay"))
+    for change in (team("pay"), {"name": "pay", "state": "absent"}):
+        site.refused(change, 'belongs to the repository "networks"', "set only_own to false")
+    site.apply(team("pay", only_own=False), warns="the next apply reverts this change")
     site.apply(team("web", repository="networks"))
     assert repositories() == {"pay": "networks", "web": "networks"}
     site.refused(

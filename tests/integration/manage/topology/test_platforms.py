@@ -55,7 +55,7 @@ def test_own_networks_beside_theirs(site: Site) -> None:
 
     Without the owner's rows, all is as before.
     """
-    own = {"remotes": site.nb.remotes, "owner": "shop", "only_own": True, "prune": True}
+    own = {"remotes": site.nb.remotes, "owner": "shop", "prune": True}
     before = site.nb.canonical()
     document = {
         "logical_switches": [
@@ -75,9 +75,7 @@ def test_own_networks_beside_theirs(site: Site) -> None:
     assert run_module("topology", {**own, "document": document})["changed"]
     assert not run_module("topology", {**own, "document": document})["changed"]
     refused = {"logical_switches": [{"name": WEB, "other_config": {"mcast_snoop": True}}]}
-    assert (
-        "does not belong to shop" in run_module("topology", {**own, "document": refused}, fails="invalid_value")["msg"]
-    )
+    assert " of Neutron;" in run_module("topology", {**own, "document": refused}, fails="invalid_value")["msg"]
     assert run_module("topology", {**own, "document": {}})["changed"]
     assert site.nb.canonical() == before
 

@@ -147,11 +147,11 @@ def test_references_between_owners(bench: Bench) -> None:
         "logical_routers": [{"name": "core"}],
         "copps": [{"name": "c"}],
     }
-    exact(bench, theirs, "provider")
+    exact(bench, theirs, "provider", only_own=False)
     before = export(bench)
     later = shop_with("logical_switches", load_balancer=["ntp", "www"], copp="c")
     later["load_balancers"][0]["routers"] = ["core"]
-    done = exact(bench, later)
+    done = exact(bench, later, only_own=False)
     assert done["diff"]["after"]["logical_switches"]["web"] == {"load_balancer": ["dns", "ntp", "www"], "copp": "c"}
     assert not exact(bench, theirs, "provider")["changed"]
     exact(bench)
@@ -168,6 +168,7 @@ def test_references_of_others_to_removed_rows(bench: Bench) -> None:
             "port_groups": [{"name": "watched", "ports": ["web-1"]}],
         },
         "bank",
+        only_own=False,
     )
     words = "DHCP_Options leases cannot be removed, since dhcpv4_options of Logical_Switch_Port guest of bank"
     for option in ("exact", "prune"):
@@ -255,12 +256,8 @@ def test_mistakes_do_not_remove_the_network(bench: Bench) -> None:
     without_acls = shop_with("logical_switches", acls=None)
     bench.refused("topology", {"owner": "shop", "prune": True, "document": without_acls}, "acls: has no value")
     ctl(bench.db, ["set Logical_Switch_Port web-1 up=true"])
-    pruned = bench.module(
-        "topology",
-        {"owner": "shop", "prune": True, "document": shop_with("logical_switches", ports=[], acls=[])},
-        warnings=True,
-    )
-    assert "ports that are up, so their traffic stops: web-1 [" in str(pruned["warnings"])
+    without_ports = {"owner": "shop", "prune": True, "document": shop_with("logical_switches", ports=[], acls=[])}
+    bench.refused("topology", without_ports, "web-1: its port is removed", "allow_interruptions to shop/web-1")
 
 
 def test_messages_name_rows(bench: Bench) -> None:

@@ -152,25 +152,21 @@ def test_rows_of_others_stay_as_they_are(bench: Bench) -> None:
         "load_balancer_groups": [{"name": "mine"}],
         "meters": [meter],
     }
-    options = {"owner": "shop", "only_own": True}
+    options = {"owner": "shop", "prune": False}
     assert apply(bench, document, **options) is True, "a new port in the switch of another program"
 
     def refused(table: str, row: dict[str, Any], path: str) -> None:
         bench.refused(
             "topology",
             {"document": {table: [row]}, **options},
-            f"{path}: does not belong to shop",
+            f"{path}: shop changes the",
             code="invalid_value",
         )
 
     refused("address_sets", {"name": "pods", "addresses": []}, "address_sets[0]")
-    refused(
-        "logical_switches",
-        {"name": "node-1", "ports": [{"name": "default_web", "enabled": False}]},
-        "logical_switches[0].ports[0]",
-    )
     refused("meters", {**meter, "bands": [{"rate": 20}]}, "meters[0]")
-    refused("load_balancer_groups", {"name": "all", "load_balancer": ["web"]}, "load_balancer_groups[0]")
+    unmarked = {"load_balancer_groups": [{"name": "all", "load_balancer": ["web"]}]}
+    assert apply(bench, unmarked, **options) is True, "a row without an owner"
     document["load_balancer_groups"] = [{"name": "mine", "load_balancer": ["web"]}]
     own["enabled"] = False
     assert apply(bench, document, **options) is True, "its own row"

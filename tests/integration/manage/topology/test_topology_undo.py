@@ -46,7 +46,7 @@ def names(bench: Bench, table: str = "Logical_Switch_Port") -> list[str]:
     return sorted(row["name"] for row in bench.db.rows(table))
 
 
-def test_undo_and_redo(bench: Bench, shop: dict[str, Any]) -> None:
+def test_undo_only_goes_back(bench: Bench, shop: dict[str, Any]) -> None:
     bench.refused("topology", {**shop, "undo": True}, 'no change of "shop" is recorded')
     apply(bench, shop, switch("a", "b"), exact=True)
     bench.refused("topology", {**shop, "owner": "shpo", "undo": True}, "Owners with a change: shop")
@@ -66,9 +66,14 @@ def test_undo_and_redo(bench: Bench, shop: dict[str, Any]) -> None:
     assert "backup_file" not in apply(bench, shop, later, exact=True)
     predicted = apply(bench, shop, check=True, undo=True)
     assert bench.export() == after
-    assert apply(bench, shop, undo=True, digest=predicted["digest"])["diff"] == predicted["diff"]
+    undone = apply(bench, shop, undo=True, digest=predicted["digest"])
+    assert undone["diff"] == predicted["diff"]
     assert bench.export() == before
-    apply(bench, shop, undo=True)
+    for check in (True, False):
+        repeated = apply(bench, shop, check=check, undo=True)
+        assert (repeated["changed"], repeated["already_undone"]) == (False, True)
+    assert bench.export() == before
+    apply(bench, shop, src=undone["backup_file"], exact=True)
     assert bench.export() == after
     ctl(bench.db, ["set Logical_Switch_Port a external_ids:vm=3"])
     apply(bench, shop, src=str(file), exact=True)
@@ -97,6 +102,7 @@ def test_undo_restores_rows_of_others(bench: Bench, shop: dict[str, Any]) -> Non
         shop,
         {"load_balancers": [{"name": "www", "routers": ["core"]}], "port_groups": [{"name": "g", "ports": ["uplink"]}]},
         exact=True,
+        only_own=False,
     )
     before = bench.export()
     later = {
@@ -104,9 +110,18 @@ def test_undo_restores_rows_of_others(bench: Bench, shop: dict[str, Any]) -> Non
         "nb_global": {"name": "other", "options": {"a": "b"}},
         "logical_routers": [{"name": "core", "ports": [{"name": "wan", "peer": "x", "gateway_chassis": []}]}],
     }
-    apply(bench, shop, later, exact=True, prune_limit="100%")
+    apply(bench, shop, later, exact=True, prune_limit="100%", only_own=False)
     apply(bench, shop, undo=True)
     assert bench.export() == before
+
+
+def test_journal_remembers_a_rollback(bench: Bench, shop: dict[str, Any], monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(journal, "MOST", 3)
+    apply(bench, shop, switch("a"), exact=True)
+    apply(bench, shop, undo=True)
+    for number in range(4):
+        apply(bench, {"owner": f"other-{number}"}, switch(name=f"other-{number}"))
+    assert apply(bench, shop, undo=True)["already_undone"]
 
 
 def test_undo_keeps_adopted_rows_and_later_states(bench: Bench, shop: dict[str, Any]) -> None:

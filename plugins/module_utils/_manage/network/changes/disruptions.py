@@ -9,7 +9,8 @@ Rules, security groups and peers are not part of it: blocking traffic is their p
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
+from functools import cached_property
 from itertools import product
 from typing import NamedTuple, Optional
 
@@ -38,6 +39,8 @@ class GuestState(NamedTuple):
     :param resolvers: the only DNS servers that it may query; `None` if its own rules decide.
     :param sources: the addresses under which it connects to the outside. It uses the first of each IP version for new
         connections; open ones keep theirs.
+    :param public_addresses: those at which others reach it from the outside.
+    :param outside_versions: the IP versions in which it has a path to the outside, whatever its rules say.
     :param services: the backend ports of each listener that leads to it.
     """
 
@@ -50,6 +53,7 @@ class GuestState(NamedTuple):
     cidrs: Texts
     routed_cidrs: Texts
     segment: str
+    is_physical: bool
     gateways: Optional[Texts]
     has_dhcp: bool
     dhcp_servers: Texts
@@ -61,6 +65,8 @@ class GuestState(NamedTuple):
     uplink: str
     gateway_chassis: str
     sources: Texts
+    public_addresses: Texts
+    outside_versions: frozenset[int]
     forwards: frozenset[PortForward]
     services: Mapping[str, frozenset[int]]
 
@@ -93,7 +99,9 @@ class GuestStates:
     def of(self, workload: WorkloadRecord) -> GuestState:
         """Return the state of a workload in one of the network's subnets."""
         subnet = self._network.subnets[workload.subnet]
-        sources = tuple(self._sources(workload, subnet))
+        outside = tuple(self._outside_addresses(workload, subnet))
+        public = tuple(address for address in outside if address in workload.floating_ip + workload.address)
+        sources = outside if self._may_connect_outside(workload) else public
         is_public = sources or not self._public_backends.isdisjoint(workload.address)
         uplink = self._network.uplink if is_public else None
         services: dict[str, frozenset[int]] = {}
@@ -110,6 +118,7 @@ class GuestStates:
             cidrs=subnet.cidr,
             routed_cidrs=self._routed_cidrs if subnet.at_router else (),
             segment=_segment(subnet),
+            is_physical=bool(subnet.physical),
             gateways=subnet.gateway,
             has_dhcp=subnet.dhcp != OFF,
             dhcp_servers=subnet.dhcp_servers or ("OVN",),
@@ -121,6 +130,8 @@ class GuestStates:
             uplink=uplink.switch if uplink else "",
             gateway_chassis="".join(uplink.chassis[:1]) if uplink else "",
             sources=sources,
+            public_addresses=public,
+            outside_versions=frozenset(map(version_of_text, outside)),
             forwards=frozenset(workload.forward),
             services=services,
         )
@@ -133,15 +144,14 @@ class GuestStates:
                 return True
         return not workload.groups or self._network.unmatched.is_audit
 
-    def _sources(self, workload: WorkloadRecord, subnet: SubnetRecord) -> Iterator[str]:
+    def _outside_addresses(self, workload: WorkloadRecord, subnet: SubnetRecord) -> Iterator[str]:
         uplink = self._network.uplink
         if uplink is None or not subnet.at_router:
             return
         for cidr, router in product(subnet.cidr, ips_of(uplink.address)):
             version = version_of_text(cidr)
             if version_of_text(router) == version:
-                translated = (router,) if self._may_connect_outside(workload) else ()
-                without_floating_ip = {"nat": translated, "routed": workload.address, "none": ()}
+                without_floating_ip = {"nat": (router,), "routed": workload.address, "none": ()}
                 candidates = (*workload.floating_ip, *without_floating_ip[self._network.outside(cidr)])
                 yield from [address for address in candidates if version_of_text(address) == version]
 
@@ -158,27 +168,48 @@ class Disruption(NamedTuple):
     :param code: the field of `GuestState`, `backend` or `removed`.
     :param effect: what happens, and until when.
     :param remedy: how to avoid it, if that is not simply to revert the edit.
+    :param is_lasting: the edit causes harm that a new connection does not end.
     """
 
     code: str
     effect: str
     remedy: str = ""
+    is_lasting: bool = True
 
 
-def disruptions(
-    old: GuestState, new: GuestState, host: Collection[str], served: Mapping[str, frozenset[int]]
-) -> list[Disruption]:
+class Afterwards:
+    """What the running workloads offer together after a change.
+
+    :param tunnel_mtu: returns the largest MTU that fits the site's tunnels, if it is known.
+    """
+
+    def __init__(self, guests: Collection[GuestState], tunnel_mtu: Callable[[], Optional[int]]) -> None:
+        self._guests = guests
+        self.tunnel_mtu = tunnel_mtu
+        self.services: dict[str, frozenset[int]] = {}
+        for guest in guests:
+            self.services.update(guest.services)
+
+    @cached_property
+    def movable_addresses(self) -> AddressRanges:
+        """The public, shared and routed addresses. They keep working if they only move to another workload."""
+        texts: list[str] = []
+        for guest in self._guests:
+            texts += guest.public_addresses + (guest.further_addresses or ())
+        return AddressRanges.of_texts(texts)
+
+
+def disruptions(old: GuestState, new: GuestState, host: Collection[str], afterwards: Afterwards) -> list[Disruption]:
     """Return the reasons why a guest goes offline, or else those why it loses some connections.
 
     :param host: the name and the hostname of the guest's chassis, if they are known.
-    :param served: the `services` of all running workloads after the change.
     """
     offline = list(_offline(old, new, host))
     return offline or [
-        *_stale_lease(old, new),
-        *_outside(old, new),
-        *_port_security(old, new),
-        *_lost_services(old, new, served),
+        *_stale_lease(old, new, afterwards),
+        *_outside(old, new, afterwards),
+        *_port_security(old, new, afterwards),
+        *_lost_services(old, new, afterwards.services),
     ]
 
 
@@ -202,10 +233,11 @@ def _offline(old: GuestState, new: GuestState, host: Collection[str]) -> Iterato
         )
 
 
-def _stale_lease(old: GuestState, new: GuestState) -> Iterator[Disruption]:
+def _stale_lease(old: GuestState, new: GuestState, afterwards: Afterwards) -> Iterator[Disruption]:
     until = "until it gets a new DHCP lease" if new.has_dhcp else "until you reconfigure it"
     yield from _stale_routes(old, new, until)
-    yield from _changed_dhcp(old, new, until)
+    yield from _changed_dhcp(old, new)
+    yield from _lower_mtu(old, new, until, afterwards)
     yield from _stale_dns(old, new, until)
 
 
@@ -219,7 +251,7 @@ def _stale_routes(old: GuestState, new: GuestState, until: str) -> Iterator[Disr
             yield Disruption("cidrs", f"it looks for {few(hidden.cidrs())} in its own subnet {until}")
 
 
-def _changed_dhcp(old: GuestState, new: GuestState, until: str) -> Iterator[Disruption]:
+def _changed_dhcp(old: GuestState, new: GuestState) -> Iterator[Disruption]:
     if old.has_dhcp and not new.has_dhcp:
         effect = "DHCP is turned off, so it loses its address when its lease expires"
         yield Disruption("has_dhcp", effect, "configure the address in the guest first")
@@ -231,11 +263,16 @@ def _changed_dhcp(old: GuestState, new: GuestState, until: str) -> Iterator[Disr
         yield Disruption(
             "has_default_route", "its next DHCP lease has no default route", "configure one in the guest first"
         )
-    if old.mtu and new.mtu and new.mtu < old.mtu:
-        effect = f"its MTU drops to {new.mtu}, so its larger packets can be lost {until}"
-        yield Disruption(
-            "mtu", effect, f"keep the subnet's `mtu` at {old.mtu}, and raise the MTU of chassis that lack the room"
-        )
+
+
+def _lower_mtu(old: GuestState, new: GuestState, until: str, afterwards: Afterwards) -> Iterator[Disruption]:
+    if not old.mtu or not new.mtu or new.mtu >= old.mtu:
+        return
+    room = None if new.is_physical else afterwards.tunnel_mtu()
+    is_forced_by_tunnels = room is not None and new.mtu >= room  # larger packets are already lost
+    effect = f"its MTU drops to {new.mtu}, so its larger packets can be lost {until}"
+    remedy = f"keep the subnet's `mtu` at {old.mtu}, and raise the MTU of chassis that lack the room"
+    yield Disruption("mtu", effect, remedy, is_lasting=not is_forced_by_tunnels)
 
 
 def _stale_dns(old: GuestState, new: GuestState, until: str) -> Iterator[Disruption]:
@@ -246,37 +283,44 @@ def _stale_dns(old: GuestState, new: GuestState, until: str) -> Iterator[Disrupt
         yield Disruption("domain", f"its name in {old.domain} no longer resolves, so its clients must use {new.domain}")
 
 
-def _outside(old: GuestState, new: GuestState) -> Iterator[Disruption]:
+def _outside(old: GuestState, new: GuestState, afterwards: Afterwards) -> Iterator[Disruption]:
     in_use = {version_of_text(address): address for address in reversed(old.sources)}
     if lost := _lost(tuple(sorted(in_use.values())), new.sources):
-        yield Disruption("sources", f"it loses the public address {lost}, and all connections that use it")
+        is_cut_off = not in_use.keys() <= new.outside_versions
+        unreachable = AddressRanges.of_texts(old.public_addresses) - afterwards.movable_addresses
+        effect = f"it loses the public address {lost}, and all connections that use it"
+        yield Disruption("sources", effect, is_lasting=is_cut_off or bool(unreachable))
     elif old.uplink and new.uplink not in ("", old.uplink):
-        yield Disruption(
-            "uplink", f"its uplink moves from {old.uplink} to {new.uplink}, which ends its external connections"
-        )
+        effect = f"its uplink moves from {old.uplink} to {new.uplink}, which ends its external connections"
+        yield Disruption("uplink", effect, is_lasting=False)
     elif old.gateway_chassis and new.uplink and old.gateway_chassis != new.gateway_chassis:
         effect = f"its gateway chassis is no longer {old.gateway_chassis}, which can end its open external connections"
-        yield Disruption("gateway_chassis", effect, f"list {old.gateway_chassis} first in `uplink.chassis`")
+        yield Disruption(
+            "gateway_chassis", effect, f"list {old.gateway_chassis} first in `uplink.chassis`", is_lasting=False
+        )
 
 
-def _port_security(old: GuestState, new: GuestState) -> Iterator[Disruption]:
+def _port_security(old: GuestState, new: GuestState, afterwards: Afterwards) -> Iterator[Disruption]:
     if new.link_local == "eui64" and old.link_local == "any":
         effect = "it loses IPv6 unless it derives its link-local address from its MAC address"
         yield Disruption("link_local", effect, "configure that in the guest first")
     if old.further_addresses and new.further_addresses is not None:
         gone = AddressRanges.of_texts(old.further_addresses) - AddressRanges.of_texts(new.further_addresses)
         if gone:
-            yield Disruption("further_addresses", f"it may no longer use {few(gone.texts())}")
+            effect = f"it may no longer use {few(gone.texts())}"
+            yield Disruption("further_addresses", effect, is_lasting=bool(gone - afterwards.movable_addresses))
 
 
 def _lost_services(old: GuestState, new: GuestState, served: Mapping[str, frozenset[int]]) -> Iterator[Disruption]:
     if lost := [endpoint for endpoint, ports in old.services.items() if served.get(endpoint) != ports]:
-        yield Disruption("services", f"its clients no longer reach the same service at {few(lost)}")
+        effect = f"its clients no longer reach the same service at {few(lost)}"
+        yield Disruption("services", effect, is_lasting=any(endpoint not in served for endpoint in lost))
     elif moved := old.forwards - new.forwards:
-        yield Disruption("forwards", f"its forward {', '.join(forward_texts(moved))} leads to another workload")
+        effect = f"its forward {', '.join(forward_texts(moved))} leads to another workload"
+        yield Disruption("forwards", effect, is_lasting=False)
     elif left := [endpoint for endpoint in old.services if endpoint not in new.services]:
         effect = f"it is no longer a backend of {few(left)}, which can end its open connections"
-        yield Disruption("backend", effect, "drain it first")
+        yield Disruption("backend", effect, "drain it first", is_lasting=False)
 
 
 def _lost(old: Texts, new: Texts) -> str:

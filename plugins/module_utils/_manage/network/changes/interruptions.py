@@ -5,8 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, suppress
+from functools import cache, cached_property
+from typing import Optional
 
 from ...._base.errors import TaskError
 from ...._base.ovsdb.client import Client, Select
@@ -17,10 +19,12 @@ from ...._ovn.network.rows import PORTS, SWITCHES, marked_by
 from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.southbound.read import native_rows
 from ...topology.history.interruption import Interruption
+from ...topology.history.port_losses import port_losses
 from ...topology.planner.plan import TreePlan
+from ..allocation.chassis import read_chassis
 from ..definition.phrases import natural_order
 from .compare import compare_records
-from .disruptions import Disruption, GuestStates, disruptions
+from .disruptions import Afterwards, Disruption, GuestStates, disruptions
 from .rows import read_before_and_after
 
 _BOUND = Select("Port_Binding", (("chassis", "!=", ["set", []]),), ("logical_port", "chassis"))
@@ -32,12 +36,48 @@ _REMOVED = Disruption(
 
 def find_interruptions(client: Client, southbound: Callable[[], Client], plan: TreePlan) -> list[Interruption]:
     """Return the interruptions of a plan that has not been written yet."""
+    site = _RunningSite(southbound)
+    interruptions = [*_of_workloads(client, site, plan), *_of_other_ports(client, site, plan)]
+    if plan.ownership.removes_all:
+        return [entry._replace(guarded=False) for entry in interruptions]
+    return interruptions
+
+
+class _RunningSite:
+    """What the Southbound says, if it can be reached. It is read when it is first needed."""
+
+    def __init__(self, southbound: Callable[[], Client]) -> None:
+        self._southbound = southbound
+
+    def hosts(self, is_up: Mapping[str, bool]) -> dict[str, Texts]:
+        """Return name and hostname of each running port's chassis; neither if only the Northbound says it is up."""
+        hosts: dict[str, Texts] = {port: () for port in is_up if is_up[port]}
+        hosts.update({port: self._bindings[port] for port in is_up if port in self._bindings})
+        return hosts
+
+    @cached_property
+    def _bindings(self) -> dict[str, Texts]:
+        with suppress(TaskError), closing(self._southbound()) as reader:
+            bindings, chassis = native_rows(reader, _BOUND, _CHASSIS)
+            names = {row["_uuid"]: (row["name"], row["hostname"]) for row in chassis}
+            return {row["logical_port"]: names[row["chassis"]] for row in bindings}
+        return {}
+
+    def tunnel_mtu(self) -> Optional[int]:
+        """Return the largest MTU that fits all tunnels."""
+        with suppress(TaskError), closing(self._southbound()) as reader:
+            return min((chassis.mtu for chassis in read_chassis(reader) or ()), default=None)
+        return None
+
+
+def _of_workloads(client: Client, site: _RunningSite, plan: TreePlan) -> Iterator[Interruption]:
     network = str(plan.ownership.owner)
     if not _has_subnets(client, network):
-        return []
-    hosts = _running_ports(client, southbound, network)
+        return
+    (ports,) = native_rows(client, Select(PORTS, (("type", "==", ""), *marked_by(network)), ("name", "up")))
+    hosts = site.hosts({port["name"]: bool(port["up"]) for port in ports})
     if not hosts:
-        return []
+        return
 
     before, after = map(StoredNetwork, read_before_and_after(client, network, plan.operations))
     changes = compare_records(before.records, after.records)
@@ -47,39 +87,42 @@ def find_interruptions(client: Client, southbound: Callable[[], Client], plan: T
     old_states = GuestStates(before)
     new_states = GuestStates(after)
     remaining = {}
-    served: dict[str, frozenset[int]] = {}
     for old in running:
         new = after.workloads.get(new_names.get(old.name, old.name))
         if new and new.subnet in after.subnets:
             remaining[old.name] = new_states.of(new)
-            served.update(remaining[old.name].services)
+    afterwards = Afterwards(remaining.values(), cache(site.tunnel_mtu))
 
-    interruptions = []
     for old in sorted(running, key=lambda workload: natural_order(workload.name)):
         host = hosts[old.port]
         state = remaining.get(old.name)
         port = state.port if state else ""
-        for code, effect, remedy in disruptions(old_states.of(old), state, host, served) if state else [_REMOVED]:
+        its_disruptions = disruptions(old_states.of(old), state, host, afterwards) if state else [_REMOVED]
+        for code, effect, remedy, is_lasting in its_disruptions:
             message = f"{effect}. To avoid this, {remedy}." if remedy else f"{effect}."
-            interruptions.append(Interruption(network, old.name, "".join(host[:1]), port, code, printable(message)))
-    return interruptions
+            yield Interruption(network, old.name, "".join(host[:1]), port, code, printable(message), is_lasting)
+
+
+def _of_other_ports(client: Client, site: _RunningSite, plan: TreePlan) -> Iterator[Interruption]:
+    losses = port_losses(client, plan)
+    hosts = site.hosts({loss.port: loss.is_up for loss in losses})
+    for loss in sorted(losses, key=lambda loss: natural_order(loss.port)):
+        host = hosts.get(loss.port)
+        if host is None:
+            continue
+        if loss.chassis and (not host or not set(host).isdisjoint(loss.chassis)):
+            continue
+        yield Interruption(
+            network=str(plan.ownership.owner),
+            workload=loss.port,
+            chassis="".join(host[:1]),
+            port="" if loss.code == "removed" else loss.port,
+            code=loss.code,
+            message=printable(f"{loss.effect}."),
+            guarded=True,
+        )
 
 
 def _has_subnets(client: Client, owner: str) -> bool:
     (switches,) = native_rows(client, Select(SWITCHES, marked_by(owner), ("external_ids",)))
     return any(subnet_marks(switch["external_ids"]) for switch in switches)
-
-
-def _running_ports(client: Client, southbound: Callable[[], Client], network: str) -> dict[str, Texts]:
-    """Return the name and hostname of the chassis of each bound port; neither if only the Northbound says it is up."""
-    (ports,) = native_rows(client, Select(PORTS, (("type", "==", ""), *marked_by(network)), ("name", "up")))
-    hosts: dict[str, Texts] = {port["name"]: () for port in ports if port["up"]}
-    if not ports:
-        return hosts
-
-    with suppress(TaskError), closing(southbound()) as reader:
-        bindings, chassis = native_rows(reader, _BOUND, _CHASSIS)
-        names = {row["_uuid"]: (row["name"], row["hostname"]) for row in chassis}
-        own = {port["name"] for port in ports}
-        hosts.update({row["logical_port"]: names[row["chassis"]] for row in bindings if row["logical_port"] in own})
-    return hosts

@@ -65,11 +65,13 @@ def summarize(client: Client, plan: TreePlan, stored: HashRow) -> Summary:
         old, new = StoredNetwork(before), StoredNetwork(after)
         changes = list(map(PeerCells(old, new).with_causes, changes))
         lines = _lines(client.schema, plan, old, new, changes)
+    operations = stored.operations(hashes)
     return Summary(
         lines=[line.text for line in lines],
         losses=[line.text for line in lines if line.is_loss],
         manual_edits=sorted(undone_edits(changes)),
-        operations=stored.operations(hashes),
+        operations=operations,
+        is_repair=stored.hashes is not None and not operations,
     )
 
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find where a plan reaches into the rows of others. That is a warning, and with `only_own` an error."""
+"""Find where a plan reaches into the rows of others. That is an error, and without `only_own` a warning."""
 
 from __future__ import annotations
 
@@ -19,6 +19,7 @@ from ...._ovn.tables.declare import Ref
 from ...._ovn.tables.text_references import TEXT_REFERENCES
 from ..document.diff import RowChange
 from ..document.nodes import Kinds, Node, Problems, nodes_of
+from ..ownership.options import TO_CONFIRM
 from ..planner.owned_rows import changed_nodes
 from ..planner.owners import OwnedRow, describe
 from ..planner.plan import TreePlan
@@ -26,6 +27,7 @@ from .acl_scope import AclScope, is_guard_of_an_uplink, scope_of
 
 _PORTS = "Logical_Switch_Port"
 _GROUPS = "Port_Group"
+_PROGRAMS = {"neutron:": "Neutron", "k8s.ovn.org/": "ovn-kubernetes", "incus_": "Incus", "lxd_": "LXD"}  # by key prefix
 
 
 class BorderCrossing(NamedTuple):
@@ -39,42 +41,41 @@ class BorderCrossing(NamedTuple):
 
 
 def check_borders(client: Client, owner: str, kinds: Kinds, plan: TreePlan, problems: Problems) -> list[Diagnostic]:
-    """Return a warning about the crossings of a plan.
-
-    With `only_own`, add them to the problems, and also the changes of rows without an owner.
-    """
-    ownership = plan.ownership
-    if not plan.changes:
-        return []
-    edited = _edited_rows_of_others(owner, plan)
-    if ownership.only:
-        for node in edited:
-            problem = f"does not belong to {owner}, so only_own does not change {_named(node)}"
-            problems.add(node.path, problem, "remove its new values from the document")
-    if ownership.restored:  # it takes back what an earlier change has written there
+    """Add the crossings of a plan to the problems. Without `only_own`, return them as warnings instead."""
+    if plan.ownership.restored:  # it takes back what an earlier change has written there
         return []
     crossings = [
+        *_edits(owner, plan),
         *_additions(owner, kinds, plan),
         *_groups_of_foreign_ports(client, owner, kinds, plan),
         *_groups_in_foreign_switches(owner, kinds, plan),
         *_names_of_foreign_ports(client, owner, kinds, plan),
     ]
-    if ownership.only:
-        for path, effect in crossings:
-            problems.add(path, f"only_own refuses that {owner} {effect}", "remove it from the document")
-        return []
-    for node in edited:
-        is_global = node.kind.entity.permanent and ownership.derived  # a network has no reason to write it
-        if _is_of_another_owner(node, owner) or is_global:
-            crossings.append(BorderCrossing(node.path, f"changes {_named(node)}"))
-    remedy = "set only_own to refuse changes to the rows of others"
-    return [Diagnostic("changes_other_owner", path, f"{owner} {effect}", remedy) for path, effect in crossings]
+    if not plan.ownership.only:
+        return [Diagnostic("changes_other_owner", path, f"{owner} {effect}") for path, effect in crossings]
+    for path, effect in crossings:
+        problems.add(path, f"{owner} {effect}", f"use rows and names of your own. {TO_CONFIRM}")
+    return []
 
 
-def _edited_rows_of_others(owner: str, plan: TreePlan) -> list[Node]:
-    """Return the existing rows that the plan changes, and that have no owner or another one."""
-    not_own = [node for node in changed_nodes(plan) if not node.own and _mark_of(node) != owner]
-    return [node for node in not_own if not _is_repair(node, plan) and not plan.ownership.is_open_set(node)]
+def _edits(owner: str, plan: TreePlan) -> Iterator[BorderCrossing]:
+    """Return the changes of rows that belong to another owner or program."""
+    for node in changed_nodes(plan):
+        if node.own or _is_repair(node, plan) or plan.ownership.is_open_set(node):
+            continue
+        is_global = node.kind.entity.permanent and plan.ownership.derived  # a network has no reason to write it
+        if is_global or _is_of_another_owner(node, owner) or _program_of(node):
+            yield BorderCrossing(node.path, f"changes {_named(node)}")
+
+
+def _program_of(node: Node) -> Optional[str]:
+    """Return the program that manages an existing row without an owner."""
+    if node.row is None or _mark_of(node) or node.kind.entity.permanent:
+        return None
+    for key, (prefix, program) in product(node.row.values.get("external_ids", {}), _PROGRAMS.items()):
+        if key.startswith(prefix):
+            return program
+    return None
 
 
 def _mark_of(node: Node) -> Optional[str]:
@@ -102,7 +103,8 @@ def _named(node: Node) -> str:
     row = f'the {node.kind.entity.table} "{node.label}"'
     if _is_shared(node):
         return f"{row} that networks share"
-    return f"{row} of {_mark_of(node)}" if _mark_of(node) else row
+    holder = _mark_of(node) or _program_of(node)
+    return f"{row} of {holder}" if holder else row
 
 
 def _own_nodes(kinds: Kinds, table: str) -> dict[str, Node]:

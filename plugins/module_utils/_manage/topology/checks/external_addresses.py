@@ -38,6 +38,7 @@ from ...address_conflicts.rows import (
 )
 from ...rows.operations import Operation
 from ..document.diff import RowChange
+from ..ownership.options import TO_CONFIRM
 from ..planner.plan import TreePlan
 
 _ALL_ADDRESSES = SubnetRange(0, 2 * IPV6 - 1, "")
@@ -188,7 +189,7 @@ def _pairs(holders: list[AddressHolder], owner: str) -> Iterator[tuple[AddressHo
 def check_outside_addresses(client: Client, plan: TreePlan) -> None:
     """Fail if a plan causes a clash, and add the guards against a concurrent one.
 
-    A clash that may be intended is a warning, unless `only_own` is set.
+    A clash that may be intended is only a warning without `only_own`.
     """
     owner = plan.ownership.owner
     if not owner or not plan.ownership.checks_borders or not any(map(_can_add_address, plan.changes)):
@@ -217,6 +218,8 @@ def _report(clashes: list[Clash], plan: TreePlan) -> None:
     refused = [clash for clash in clashes if clash.is_certain or plan.ownership.only]
     if refused:
         remedy = _FOR_A_BACKUP if plan.ownership.restored else "use only addresses of your own"
+        if not any(clash.is_certain for clash in refused):
+            remedy += f". {TO_CONFIRM}"
         raise Conflict(few(clash.text for clash in refused), remedy=remedy, object=refused[0].address)
     for clash in clashes:
         remedy = "change that unless they share it on purpose"

@@ -12,8 +12,6 @@ from typing import Any, Optional
 from ...._base.errors import InvalidValue
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ...._base.text import few
-from ...._ovn.network.row_marks import subnet_marks
-from ..document.diff import RowChange
 from ..planner.pruned_row import PrunedRow
 
 Conditions = tuple[tuple[str, str, Any], ...]
@@ -62,17 +60,9 @@ def _named(rows: list[PrunedRow]) -> str:
     return few((f"{pruned.kind.entity.table} {pruned.label}" for pruned in rows), LISTED)
 
 
-def removes_subnets(changes: list[RowChange]) -> bool:
-    """Whether a plan removes a network's subnet, as undoing its creation does."""
-    removed = [change.before for change in changes if change.entity.table == "Logical_Switch" and change.after is None]
-    return any(switch and subnet_marks(switch.get("external_ids", {})) for switch in removed)
-
-
-def running_ports(client: Client, removed: Mapping[str, PrunedRow], only_workloads: bool) -> list[str]:
-    """Return the names of the removed switch ports that are up."""
-    is_up: Conditions = (("up", "==", True),)
-    if only_workloads:
-        is_up += (("type", "==", ""),)
+def running_ports(client: Client, removed: Mapping[str, PrunedRow]) -> list[str]:
+    """Return the names of the removed ports of guests that are up."""
+    is_up: Conditions = (("up", "==", True), ("type", "==", ""))
     return sorted(removed[uuid].label for uuid in _matching(client, removed, "Logical_Switch_Port", is_up))
 
 

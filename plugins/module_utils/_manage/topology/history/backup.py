@@ -16,7 +16,7 @@ from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import Client
 from ...._ovn.tables.columns import DRAIN_KEY, OWNER_KEY
 from ...._ovn.tables.declare import Column
-from ...rows.desired import Desired, declared
+from ...rows.desired import Desired
 from ..document.diff import RowChange
 from ..document.kinds import Branch, Kind
 from ..document.nodes import BACKUP, walk
@@ -60,40 +60,6 @@ def _unset_columns(plan: TreePlan, borrowed: Container[str]) -> dict[str, list[s
             numbers = [column for column, value in change.after.items() if isinstance(value, int)]
             unset[change.uuid] = [column for column in numbers if change.before[column] is None]
     return unset
-
-
-def deserves_backup(plan: TreePlan) -> bool:
-    """Whether a change gets a backup that the task has not asked for.
-
-    A partial document gets none, since a backup reads all rows of the owner.
-    """
-    if plan.ownership.restored or plan.crosses_border:
-        return True
-    return plan.ownership.prune and _takes_something_away(plan)
-
-
-def _takes_something_away(plan: TreePlan) -> bool:
-    """Whether a plan removes a row, or replaces or removes a value. Other plans only add."""
-    for change in plan.changes:
-        if change.before is None:
-            continue
-        if change.after is None or not all(_is_kept(plan, change, column) for column in change.before):
-            return True
-    return False
-
-
-def _is_kept(plan: TreePlan, change: RowChange, column: str) -> bool:
-    """Whether a column still has all of its old value after a change."""
-    old = (change.before or {})[column]
-    new = (change.after or {}).get(column)
-    if isinstance(old, dict):
-        return old.items() <= (new or {}).items()
-    if not isinstance(old, list):
-        return old in (None, "", new)
-    ref = declared(change.entity, column).ref
-    if ref:  # the old value has uuids, and the new one names
-        new = [plan.current.uuids.get((ref.table, name), name) for name in new or ()]
-    return set(old) <= set(new or ())
 
 
 class _Backup(Export):

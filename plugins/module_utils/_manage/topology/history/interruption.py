@@ -20,6 +20,7 @@ class Interruption(NamedTuple):
     :param workload: its name before the change.
     :param chassis: where it runs; empty if that is unknown.
     :param port: its port after the change; empty if it is removed.
+    :param guarded: `protect_running` applies, since the harm lasts and the task has not asked for it.
     """
 
     network: str
@@ -28,6 +29,7 @@ class Interruption(NamedTuple):
     port: str
     code: str
     message: str
+    guarded: bool
 
     def is_among(self, names: Collection[str]) -> bool:
         """Whether a list such as `allow_interruptions` includes the workload."""
@@ -39,6 +41,11 @@ class WouldInterrupt(TaskError):
     """A change interrupts running workloads, and the task has not allowed that."""
 
     code = "would_interrupt"
+
+
+def unconfirmed(interruptions: Sequence[Interruption], allowed: Collection[str]) -> list[Interruption]:
+    """Return the guarded interruptions that a list such as `allow_interruptions` does not include."""
+    return [entry for entry in interruptions if entry.guarded and not entry.is_among(allowed)]
 
 
 def interruption_lines(interruptions: Sequence[Interruption]) -> list[str]:
@@ -58,5 +65,5 @@ def interruption_lines(interruptions: Sequence[Interruption]) -> list[str]:
 
 def confirmation(interruptions: Sequence[Interruption]) -> str:
     """Return the value of `allow_interruptions` that accepts them."""
-    names = dict.fromkeys(f"{entry.network}/{entry.workload}" for entry in interruptions)
+    names = dict.fromkeys(f"{entry.network}/{entry.workload}" for entry in interruptions if entry.guarded)
     return ",".join(names) if len(names) <= FEW else EVERY_WORKLOAD

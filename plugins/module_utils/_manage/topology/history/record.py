@@ -53,27 +53,29 @@ class Record:
             return
         self.reviewed = review_plan(client, plan, self.request)
         self._discard_backup()  # of an earlier attempt
-        if plan.changes and not check:
-            self._write_backup(client, plan)
+        if plan.changes:
+            self._back_up(client, plan, check)
         self._entry = self._entry_for(plan)
 
-    def _write_backup(self, client: Client, plan: TreePlan) -> None:
+    def _back_up(self, client: Client, plan: TreePlan, check: bool) -> None:
+        """Write the backup, or in check mode test its directory. Only a rollback goes on without one."""
         request = self.request
-        if request.backups is None:
+        # A backup reads all rows of the owner, which would cost more than a small partial document.
+        is_wanted = request.backs_up_parts or plan.ownership.prune or plan.ownership.restored or plan.crosses_border
+        if request.backups is None or not is_wanted:
             return
-        from .backup import backup, deserves_backup
+        from .backup import backup
 
-        if not request.requires_backup and not deserves_backup(plan):
-            return
         try:
-            self._backup = request.backups.write(self.id, plan.journal.site, backup(client, plan))
+            if check:
+                request.backups.check_writable()
+            else:
+                self._backup = request.backups.write(self.id, plan.journal.site, backup(client, plan))
         except BackupFailed as e:
-            if request.requires_backup:
-                e.notes.append("nothing was changed")
+            if not plan.ownership.restored:
+                e.notes.append("nothing was changed. To make a change that cannot be undone, set backup to false")
                 raise
-            warning = Diagnostic(
-                "backup_not_written", "", f"{e.message}; the change has no backup, and cannot be undone"
-            )
+            warning = Diagnostic("backup_not_written", "", f"{e.message}; the rollback itself has no backup")
             self.reviewed = self.reviewed._replace(warnings=[*self.reviewed.warnings, warning])
 
     def _discard_backup(self) -> None:

@@ -27,11 +27,11 @@ LONGEST = {"user": 200, "comment": 1000, "repository": 200}
 class ChangeRequest:
     """The options of one task for one owner.
 
-    :param task: names the module and the owner in the log of the database.
+    :param task: names the module and the owner in the log of the database; empty for a trial that is never written.
     :param user: empty for the user who runs the task.
     :param reviewed: the digest that the change must have.
-    :param backups: where a backup goes if the change deserves one.
-    :param requires_backup: back up every change, and fail if that is impossible.
+    :param backups: where the backup goes; `None` for none.
+    :param backs_up_parts: a partial document gets a backup too.
     :param repository: where the owner's document is kept; empty to forget it, and `None` to leave it as it is.
     :param source: the commit of that document.
     :param undone: the id of the change that this one rolls back. It must still be the owner's last one.
@@ -48,7 +48,7 @@ class ChangeRequest:
     comment: str = ""
     reviewed: Optional[str] = None
     backups: Optional[Backups] = None
-    requires_backup: bool = False
+    backs_up_parts: bool = False
     repository: Optional[str] = None
     source: Optional[Source] = None
     undone: Optional[str] = None

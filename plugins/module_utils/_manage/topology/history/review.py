@@ -14,8 +14,9 @@ from ...._base.ovsdb.client import Client
 from ...._base.text import few
 from ..document.diff import count, digest
 from ..ownership.footprint import later_changes
+from ..ownership.options import TO_CONFIRM
 from ..planner.plan import TreePlan
-from .interruption import Interruption, WouldInterrupt, confirmation, interruption_lines
+from .interruption import Interruption, WouldInterrupt, confirmation, interruption_lines, unconfirmed
 from .request import ChangeRequest
 from .site import other_site_warnings
 from .summary import Summary
@@ -44,9 +45,11 @@ def review_plan(client: Client, plan: TreePlan, request: ChangeRequest) -> Revie
 
     if request.gate and not plan.ownership.restored:
         request.gate([*plan.effects, *plan.current.warnings, *warnings])
-    interruptions = request.find_interruptions(client, plan) if request.find_interruptions else []
-    _check_interruptions(interruptions, request)
     summary = request.summarize(client, plan) if request.summarize else Summary()
+    interruptions = request.find_interruptions(client, plan) if request.find_interruptions else []
+    if summary.is_repair:  # no edit causes them. A workload that another task has added is still guarded
+        interruptions = [entry._replace(guarded=entry.guarded and not entry.port) for entry in interruptions]
+    _check_interruptions(interruptions, request)
     return Review(its_digest, summary, warnings, interruptions)
 
 
@@ -73,32 +76,32 @@ def _check_digest(plan: TreePlan, request: ChangeRequest, its_digest: str) -> No
 
 def _check_interruptions(interruptions: Sequence[Interruption], request: ChangeRequest) -> None:
     allowed = request.may_interrupt
-    if allowed is None or all(entry.is_among(allowed) for entry in interruptions):
+    if allowed is None or not unconfirmed(interruptions, allowed):
         return
     remedy = f"Nothing was written. To accept this, set allow_interruptions to {confirmation(interruptions)}"
     raise WouldInterrupt("\n".join([*interruption_lines(interruptions), remedy]), option="protect_running")
 
 
 def _check_repository(plan: TreePlan, request: ChangeRequest) -> list[Diagnostic]:
-    """Warn if a task takes an owner from another repository, since two teams may have chosen the same name.
-
-    With `only_own`, it must change nothing.
-    """
+    """Keep a task and other repositories away from a repository's owner. Two teams may have chosen the same name."""
     owner = str(plan.ownership.owner)
     earlier = plan.journal.repository(owner)
-    if not request.repository or earlier in (None, request.repository):
+    if not request.task or plan.ownership.restored or earlier is None or request.repository in ("", earlier):
         return []
-    problem = f'the owner {owner} belongs to the repository "{earlier}", not to "{request.repository}"'
+    problem = f'the owner {owner} belongs to the repository "{earlier}"'
+    if request.repository:
+        problem += f', not to "{request.repository}"'
+        remedy = "choose another name. To move it here, first apply it once without a change"
+        effect = "this task takes it over"
+    else:
+        remedy = 'change it there, or choose another name. To take it out of the repository, set repository to ""'
+        effect = "the next apply reverts this change"
     if plan.ownership.only and plan.changes:
-        remedy = "choose another name, or to move it, apply it once without a change"
-        raise Conflict(problem, option="repository", remedy=remedy, object=owner)
+        raise Conflict(problem, option="repository", remedy=f"{remedy}. {TO_CONFIRM}", object=owner)
+    if not plan.changes and not request.repository:
+        return []
     return [
-        Diagnostic(
-            "owner_in_other_repository",
-            "repository",
-            f"{problem}, and this task takes it over",
-            "if both have it, rename one of them",
-        )
+        Diagnostic("owner_in_other_repository", "repository", f"{problem}, and {effect}", "if both need it, rename one")
     ]
 
 

@@ -18,9 +18,11 @@ class Summary(NamedTuple):
     :param losses: the lines that take something away.
     :param manual_edits: the manual edits that the change undoes.
     :param operations: store the hashes with which the next change is compared.
+    :param is_repair: the document is the same as in the owner's last change, so only the rows have drifted.
     """
 
     lines: Sequence[str] = ()
     losses: Sequence[str] = ()
     manual_edits: Sequence[str] = ()
     operations: Sequence[Operation] = ()
+    is_repair: bool = False

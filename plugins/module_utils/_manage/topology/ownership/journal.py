@@ -74,6 +74,10 @@ class Journal:
             raise _invalid(_LATEST + owner)
         return change
 
+    def is_rolled_back(self, owner: str) -> bool:
+        """Whether the owner's last change is a rollback."""
+        return "undone" in self.entries().get(str(self.latest(owner)), {})
+
     def claims(self, owner: str) -> Claims:
         """Return what the documents of an owner have set where others can write too."""
         try:
@@ -130,6 +134,8 @@ class Journal:
         changed_keys: dict[str, Optional[str]] = {_CHANGE + change: json.dumps({**entry, "number": number})}
         latest_to_forget = {}  # the server removes a pair only if it still has this value
         for old in _to_forget(entries, entry["owner"]):
+            if "undone" in entries[old] and self.keys.get(f"{_LATEST}{entries[old].get('owner')}") == old:
+                continue  # without the entry, another rollback would write the change again
             changed_keys[_CHANGE + old] = None
             if _leaves_nothing(entries[old]):
                 latest_to_forget[f"{_LATEST}{entries[old].get('owner')}"] = old

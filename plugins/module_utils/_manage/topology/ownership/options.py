@@ -19,6 +19,8 @@ from .footprint import Footprint
 from .journal import SiteId
 from .managed_elsewhere import ColumnKey, places
 
+TO_CONFIRM = "If this is intended, set only_own to false, or for a playbook add -e ovn_apply_only_own=false"
+
 
 class Restored(NamedTuple):
     """What a backup says about itself.
@@ -49,9 +51,10 @@ class Ownership:
 
     :param owner: the name that marks the rows which the document creates; `None` marks none.
     :param prune: remove the owner's rows that the document no longer contains, at most `limit` of them.
+    :param removes_all: the task asks for that, by `state: absent`, or by an empty document without a limit.
     :param prunes_later: the document is a batch, and a later transaction prunes.
     :param adopt: also mark existing rows.
-    :param only: refuse to change existing rows of others, or to add rules to those of other owners.
+    :param only: refuse to change the rows of other owners and programs, or to add rules to those of other owners.
     :param sets: the address sets and port groups in the matches of the document, with a path for each. They must not be
         pruned.
     :param owned: the number of rows to which a percentage in `limit` refers; by default, those that the owner has now.
@@ -78,6 +81,7 @@ class Ownership:
     owner: Optional[str] = None
     prune: bool = False
     limit: Optional[str] = None
+    removes_all: bool = False
     prunes_later: bool = False
     adopt: bool = False
     only: bool = False
@@ -131,10 +135,12 @@ def ownership_of(
             remedy="correct owner, or choose another file",
         )
     stated = {options[option] for option in ("exact", "prune") if option not in options.get("unstated", ())}
+    limit = _limit_text(options.get("prune_limit", "100%"))
     return Ownership(
         owner,
         prune=options["prune"] or exact,
-        limit=_limit_text(options.get("prune_limit", "100%")),
+        limit=limit,
+        removes_all=not document and limit == "100%",
         adopt=options.get("adopt", False),
         only=options.get("only_own", False),
         sets=problems.matches.sets if problems.matches else {},
