@@ -57,6 +57,7 @@
       northbound.ovn.topology:
         owner: kubernetes
         exact: true
+        only_own: false # the objects apply to the ports, switch and router of rack
         document: "{{ manifests | northbound.ovn.kubernetes_objects(workloads=workloads, namespaces=namespaces, **places) }}"
       vars:
         manifests: "{{ lookup('ansible.builtin.file', 'manifests.yml') | from_yaml_all }}"

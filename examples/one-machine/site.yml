@@ -13,7 +13,6 @@
     - name: Create the network of the shop
       northbound.ovn.network:
         name: shop
-        only_own: true
         uplink:
           network: public
           gateway: 192.168.250.1/24
@@ -31,7 +30,6 @@
           servers: [{direction: ingress, protocol: tcp, ports: [22], from: {group: admin}}, {direction: egress}]
           web: [{direction: ingress, protocol: tcp, ports: [80]}]
           admin: [{direction: egress, protocol: tcp, ports: [22]}]
-        backup: true
         wait: hv
       register: shop
 

@@ -24,6 +24,7 @@
           northbound.ovn.topology:
             owner: recorded-traffic
             exact: true
+            only_own: false # the ports can belong to any owner
             prune_limit: 100% # a new proposal can replace all groups
             wait: hv
             document: "{{ security_groups | northbound.ovn.security_groups }}"

@@ -18,7 +18,6 @@
     - name: Apply the network of the clients, which waits for its peer
       northbound.ovn.network:
         name: desk
-        only_own: true
         port_prefix: desk-
         subnets:
           office: {cidr: 10.11.1.0/24}
@@ -37,7 +36,6 @@
       northbound.ovn.network:
         <<: &crm
           name: crm
-          only_own: true
           subnets:
             data: {cidr: 10.20.1.0/24}
           workloads:

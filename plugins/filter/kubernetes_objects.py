@@ -119,6 +119,7 @@ EXAMPLES = r"""
   northbound.ovn.topology:
     owner: policies
     exact: true
+    only_own: false # the ports belong to another owner
     document: "{{ manifests | northbound.ovn.kubernetes_objects(workloads=workloads, namespaces=namespaces) }}"
   vars:
     manifests: "{{ lookup('ansible.builtin.file', 'policies.yml') | from_yaml_all }}"
@@ -132,6 +133,7 @@ EXAMPLES = r"""
   northbound.ovn.topology:
     owner: services
     exact: true
+    only_own: false
     document: "{{ services | northbound.ovn.kubernetes_objects(workloads=workloads, prefix='services', **places) }}"
   vars:
     services: "{{ lookup('ansible.builtin.file', 'services.yml') | from_yaml }}"

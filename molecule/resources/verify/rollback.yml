@@ -6,6 +6,7 @@
     lab_repository: "{{ lab_cache }}/{{ lab_prefix }}-documents"
     lab_apply:
       ovn_documents: "{{ lab_cache }}/{{ lab_prefix }}-documents"
+      ovn_allow_interruptions: db-1
       ovn_expectations:
         - {name: web reaches the database, from: {ports: [web-1]}, to: {ports: [db-1]}, protocol: tcp, destination_ports: [80], expect: allow}
 
