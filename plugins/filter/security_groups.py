@@ -28,8 +28,10 @@ options:
         and code.
       - "C(from) of an ingress rule, or C(to) of an egress rule, is an address, a network, V({group: NAME}),
         V({address_set: NAME}), or a list of these."
-      - C(family) is V(ipv4) or V(ipv6). A rule without C(family) applies to both. With an address set of IPv6
-        addresses, C(family) must be V(ipv6).
+      - C(family) is V(ipv4) or V(ipv6). A rule without C(family) applies to both. A rule with an address set needs
+        the C(family) of the set's addresses.
+      - An address with host bits, such as V(10.1.0.13/24), and an address outside C(family) are errors. So is a key
+        without a value, except for C(name) and C(comment).
       - With C(stateful=false), connections are not tracked, and replies need a rule of their own. Stateless and
         stateful rules must not match the same packets on a port.
       - C(log), C(severity), C(meter) and C(name) work as in M(northbound.ovn.acl). C(comment) is free text.

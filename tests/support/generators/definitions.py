@@ -55,7 +55,7 @@ def _rule(chance: random.Random, port: int) -> Options:
         {"protocol": "icmp", "type": port},
         {"protocol": str(port)},
     ]
-    return {
+    rule = {
         "direction": direction,
         **chance.choice(services),
         **_some(
@@ -64,6 +64,10 @@ def _rule(chance: random.Random, port: int) -> Options:
         **_some(chance, action=["drop", "reject"], except_=[["10.9.0.0/16"], [{"subnet": "wire"}]]),
         **_some(chance, log=[True], comment=["why"], name=["mine"]),
     }
+    closed = rule.get(end.removesuffix("_")) if "action" in rule else rule.get("except")
+    if "10." in str(closed):  # the rule would leave IPv6 open
+        rule["family"] = "ipv4"
+    return rule
 
 
 def random_definition(chance: random.Random) -> Options:

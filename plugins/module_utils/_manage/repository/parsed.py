@@ -39,7 +39,15 @@ class ParsedDocument:
 
     def match_warnings(self, client: Client) -> list[Diagnostic]:
         """Return the warnings about match expressions."""
-        return list(match_warnings(client, self._source.nodes, self._matches)) if self._matches else []
+        if not self._matches:
+            return []
+        warnings = match_warnings(client, self._source.nodes, self._matches)
+        has_wrong_set = any(warning.code == "match_address_set_type" for warning in warnings)
+        if has_wrong_set and not self._source.ownership.restored:
+            from ..topology.checks.group_sets import suspect_wrong_sets
+
+            suspect_wrong_sets(client, self._source.nodes)
+        return warnings
 
     def apply(self, client: Client, **options: Any) -> TopologyOutcome:
         """Apply the document, with the options of `apply_source`."""

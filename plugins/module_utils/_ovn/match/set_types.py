@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from ..._base.diagnostic import Diagnostic
 from ..._base.ovsdb.client import Client, Select
@@ -24,6 +24,21 @@ def needed_kinds(expression: Expression) -> Iterator[tuple[str, str]]:
                 yield constant.name, _KINDS[comparison.field.width]
 
 
+def actual_kinds(client: Client, names: Iterable[str], own: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """Return the type of the addresses in each of some sets, unless the set is empty or missing.
+
+    :param own: the addresses of the sets that the task itself writes.
+    """
+    others = [name for name in names if name not in own]
+    results = client.select(*(Select("Address_Set", (("name", "==", name),), ("addresses",)) for name in others))
+    column = client.schema.column("Address_Set", "addresses")
+    known = dict(own)
+    for name, rows in zip(others, results):
+        for row in rows:
+            known[name] = column.to_native(row["addresses"])
+    return {name: kind(str(addresses[0])) for name, addresses in known.items() if addresses}
+
+
 class SetTypes:
     """The types of the addresses that a task's matches need, with the first match for each set and type."""
 
@@ -40,18 +55,11 @@ class SetTypes:
 
         :param own: the addresses of the sets that the task itself writes.
         """
-        others = [name for name in self._needed if name not in own]
-        results = client.select(*(Select("Address_Set", (("name", "==", name),), ("addresses",)) for name in others))
-        addresses = client.schema.column("Address_Set", "addresses")
-        known = dict(own)
-        for name, rows in zip(others, results):
-            for row in rows:
-                known[name] = addresses.to_native(row["addresses"])
-
+        kinds = actual_kinds(client, self._needed, own)
         for name, needed in self._needed.items():
-            if not known.get(name):
+            if name not in kinds:
                 continue
-            actual = kind(known[name][0])
+            actual = kinds[name]
             for wanted, label in needed.items():
                 if wanted != actual:
                     yield Diagnostic(

@@ -71,7 +71,7 @@ REFUSED = {
         "fd00::1 is an IPv6 address",
     ),
     "unknown set": (network({**OUT, "to": SET}), "add family: ipv4 or family: ipv6"),
-    "set of MAC addresses": (network({**OUT, "to": SET}, document=with_set("02:00:00:00:00:01")), "not an IP"),
+    "set of MAC addresses": (network({**OUT, "to": SET}, document=with_set("02:00:00:00:00:01")), "contains MAC"),
     "only IPv4": (network(OUT, {**DROP, "to": "10.2.0.0/16"}), "fd00:2::/64 of subnets.data stays open over IPv6"),
     "only IPv6": (network(OUT, {**DROP, "to": "fd00:2::5"}), "set family: ipv6"),
     "one of two workloads": (network(OUT, {**DROP, "to": ["10.2.0.5", "10.2.0.6", "fd00:2::5"]}), "workload db-2"),
@@ -146,6 +146,17 @@ def test_version_comes_from_the_set(site: Networks, is_stored: bool) -> None:
 def test_unknown_set_for_members_with_one_version(site: Networks) -> None:
     apply(site, network({**OUT, "to": SET}, workloads={"job": {"subnet": "old", "groups": ["jobs"]}}))
     assert "ip4.dst == $listed" in matches(site)
+
+
+@pytest.mark.parametrize("is_stored", [True, False])
+def test_rule_of_the_filter_for_a_set_of_the_other_version(site: Networks, is_stored: bool) -> None:
+    document = security_groups({"web": {"ports": [], "rules": [{**OUT, "family": "ipv4", "to": SET}]}})
+    if is_stored:
+        site.topology(document=with_set("fd00::1"))
+    else:
+        document.update(with_set("fd00::1"))
+    run_module("topology", {**site.remotes, "document": document}, fails="set the rule's family", warnings=True)
+    assert not site.nb.rows("ACL")
 
 
 def test_spelling_and_order_change_nothing(site: Networks) -> None:

@@ -543,7 +543,7 @@ WRONG = [
     (_workload(port=["a", "b"]), "workloads.x.port: must be a single value"),
     (
         shop(security_groups={"db": [{"direction": "egress", "family": None}]}),
-        "security_groups.db[0].family: must be ipv4 or ipv6",
+        "security_groups.db[0].family: has no value",
     ),
     (
         shop(addresses={"workloads": {"web-1": ["10.1.0.5"]}}),

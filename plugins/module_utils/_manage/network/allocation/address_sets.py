@@ -5,17 +5,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any, Optional
 
-from ...._base.addresses import subnet_of, version_of
-from ...._base.ovsdb.client import Client, Select
+from ...._base.ovsdb.client import Client
+from ...._ovn.match.set_types import actual_kinds
 from ...._ovn.mistakes import Mistakes
-from ...._ovn.values import InvalidPolicy
+from ...._ovn.values import InvalidPolicy, expect
 from ...security_groups.rule_acl import version_of_set
 from ..definition.model import DesiredNetwork, Rule
 from ..definition.raw_rows import raw_address_sets
+
+_VERSIONS = {"IPv4 addresses": 4, "IPv6 addresses": 6}
 
 
 def with_set_versions(network: DesiredNetwork, client: Client) -> DesiredNetwork:
@@ -28,12 +29,12 @@ def with_set_versions(network: DesiredNetwork, client: Client) -> DesiredNetwork
         names.update(rule.address_sets)
     if not names:
         return network
-    contents = {**_stored_sets(client, sorted(names)), **raw_address_sets(network.document)}
+    kinds = actual_kinds(client, names, raw_address_sets(network.document))
 
     mistakes = Mistakes()
     rules = {}
     for group, of_group in network.rules.items():
-        rules[group] = [mistakes.attempt(_with_versions, rule, network, contents) or rule for rule in of_group]
+        rules[group] = [mistakes.attempt(_with_versions, rule, network, kinds) or rule for rule in of_group]
     try:
         mistakes.raise_if_any()
     except InvalidPolicy as e:
@@ -41,36 +42,16 @@ def with_set_versions(network: DesiredNetwork, client: Client) -> DesiredNetwork
     return replace(network, rules=rules)
 
 
-def _stored_sets(client: Client, names: list[str]) -> dict[str, list[Any]]:
-    selects = [Select("Address_Set", (("name", "==", name),), ("addresses",)) for name in names]
-    column = client.schema.column("Address_Set", "addresses")
-    contents = {}
-    for name, rows in zip(names, client.select(*selects)):
-        for row in rows:
-            contents[name] = column.to_native(row["addresses"])
-    return contents
-
-
-def _with_versions(rule: Rule, network: DesiredNetwork, contents: Mapping[str, Sequence[Any]]) -> Rule:
+def _with_versions(rule: Rule, network: DesiredNetwork, kinds: Mapping[str, str]) -> Rule:
+    if not rule.address_sets:
+        return rule
     place = f"{rule.key}.{rule.remote_key}"
+    of_members = network.versions_of(rule.group) or {4}
+    only = min(of_members) if len(of_members) == 1 else 0
     versions = {}
     for name in rule.address_sets:
-        actual = _version_of_addresses(name, contents.get(name, ()), place)
-        of_members = network.versions_of(rule.group) or {4}
-        only = min(of_members) if len(of_members) == 1 else 0
-        versions[name] = version_of_set(name, rule.record, place, actual, only)
+        kind = kinds.get(name, "")
+        problem = f"the address set {name} contains {kind}"
+        expect(not kind or kind in _VERSIONS, place, problem, "name a set of IPv4 or IPv6 addresses")
+        versions[name] = version_of_set(name, rule.record, place, _VERSIONS.get(kind), only)
     return rule._replace(set_versions=versions)
-
-
-def _version_of_addresses(name: str, addresses: Sequence[Any], place: str) -> Optional[int]:
-    if not addresses:
-        return None
-    first = str(addresses[0])
-    cidr = subnet_of(first.partition("/")[0])
-    if cidr is None:
-        raise InvalidPolicy(
-            f"the address set {name} contains {first}, which is not an IP address",
-            option=place,
-            remedy="name a set of IPv4 or IPv6 addresses",
-        )
-    return version_of(cidr.first)

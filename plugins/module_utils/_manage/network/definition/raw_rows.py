@@ -44,12 +44,12 @@ def raw_keys_without_value(row: Mapping[str, Any], place: str) -> Iterator[str]:
                     yield from raw_keys_without_value(child, f"{place}.{option}[{index}]")
 
 
-def raw_address_sets(raw: Mapping[str, Any]) -> dict[str, list[Any]]:
+def raw_address_sets(raw: Mapping[str, Any]) -> dict[str, list[str]]:
     """Return the addresses of the address sets for which raw rows list them."""
     contents = {}
     for row in listed(raw.get("address_sets")):
         if isinstance(row, Mapping) and row.get("addresses") is not None:
-            contents[str(row.get("name"))] = listed(row["addresses"])
+            contents[str(row.get("name"))] = list(map(str, listed(row["addresses"])))
     return contents
 
 

@@ -119,7 +119,7 @@ def _peer_group(name: str, names: RuleNames, place: str) -> PeerGroup:
     return PeerGroup(values.reference(peer, names.peers, place, "peers"), values.name(group, place))
 
 
-def _set_of_document(name: str, names: RuleNames, place: str) -> list[Any]:
+def _set_of_document(name: str, names: RuleNames, place: str) -> list[str]:
     addresses = raw_address_sets(names.document).get(name)
     if not addresses:
         raise _unknown_addresses(f"the address set {excerpt(name)}", place)
