@@ -38,6 +38,9 @@
     health_check_incomplete:
       level: stop
       meaning: A load balancer's health check has no virtual address, or a backend gets no connections because `ip_port_mappings` lacks it.
+    health_check_source_changes:
+      level: stop
+      meaning: The health checks of a running backend get another source address, and some updates of OVN 24.03 to 25.09 then take the backend offline.
     misspelled_key:
       level: stop
       meaning: An unknown key is one typo away from a known key, or is a DHCP option, with which OVN answers no requests.

@@ -186,6 +186,7 @@ STOP = [
     "duplicate_address",
     "groups_omitted",
     "health_check_incomplete",
+    "health_check_source_changes",
     "match_field_ignored",
     "misspelled_key",
     "name_or_vip_taken",

@@ -1,18 +1,21 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Edits that OVN mishandles in an existing row. Each writer must replace the row instead."""
+"""Edits that OVN mishandles in an existing row. Each writer must avoid the harm, or stop."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.network_databases import Networks, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
+from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.programs import suites
+from ansible_collections.northbound.ovn.tests.support.project.derived_schemas import schema_of
 from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
 from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_codes
 
@@ -132,3 +135,63 @@ def test_apply_and_undo_playbooks(site: Site) -> None:
     assert_northd_survives_another_edit(site)
     runs.commit(shop())
     runs.drift()
+
+
+def test_periodic_advertisements_outlast_edits_of_translations(site: Site) -> None:
+    def network(port: int) -> dict[str, Any]:
+        return {**shop(forward={port: 22}), "subnets": {"main": {"cidr": ["10.1.0.0/24", "fd00:1::/64"]}}}
+
+    def assert_advertises() -> None:
+        site.settle()
+        assert "ipv6_ra_send_periodic" in str(site.sb.row("Port_Binding", ["logical_port", "==", "shop-to-main"]))
+        assert "max_tunid" in str(site.nb.row("NB_Global")["options"])
+
+    add_site(site.sb)
+    runs = RepositoryRuns(site.nb, site.sb, site.directory)
+    for port in (2222, 2223):
+        Networks(site.nb, site.sb).apply(network(port))
+        assert_advertises()
+    runs.commit(network(2224))
+    runs.apply()
+    assert_advertises()
+    runs.undo("shop")
+    assert_advertises()
+    rule = {"router": "shop", "type": "dnat_and_snat", "external_ip": "192.0.2.200", "logical_ip": "10.1.0.200"}
+    run_module("nat", {"remotes": site.nb.remotes, **rule})
+    assert_advertises()
+
+
+@pytest.mark.parametrize(("release", "is_replaced"), [("23.03", False), ("24.03", True), ("25.03", False)])
+def test_neighbor_responder_needs_a_new_row(directory: Path, release: str, is_replaced: bool) -> None:
+    with ExitStack() as stack:
+        nb = Ovsdb(directory, schema_of(release, "ovn-nb", directory))
+        stack.callback(nb.stop)
+        task = {"remotes": nb.remotes, "name": "web"}
+        uuid = run_module("load_balancer", task)["uuid"]
+        result = run_module("load_balancer", {**task, "options": {"neighbor_responder": "all"}})
+        assert (result["uuid"] != uuid) == is_replaced
+
+
+@pytest.mark.parametrize(
+    ("release", "is_up", "is_stopped"), [("25.03", True, True), ("25.03", False, False), ("26.03", True, False)]
+)
+def test_new_source_of_health_checks(directory: Path, sb: Ovsdb, release: str, is_up: bool, is_stopped: bool) -> None:
+    def network(addresses: str, health_check: bool = True) -> dict[str, Any]:
+        balancer = {"port": 80, "subnet": "a", "address": "10.1.0.6", "to": {"workloads": ["web"]}}
+        return {
+            "name": "shop",
+            "subnets": {"a": {"cidr": "10.1.0.0/24", "addresses": addresses}},
+            "workloads": {"web": {"address": "10.1.0.5"}},
+            "load_balancers": {"website": {**balancer, "health_check": health_check}},
+        }
+
+    with ExitStack() as stack:
+        nb = Ovsdb(directory, schema_of(release, "ovn-nb", directory))
+        stack.callback(nb.stop)
+        networks = Networks(nb, sb)
+        networks.apply(network("10.1.0.10-10.1.0.19"))
+        nb.transact({"op": "update", "table": "Logical_Switch_Port", "where": [], "row": {"up": is_up}})
+        if is_stopped:
+            networks.refused(network("10.1.0.20-10.1.0.29"), "health_check_source_changes", "web offline")
+            networks.apply(network("10.1.0.10-10.1.0.19", health_check=False))
+        assert networks.apply(network("10.1.0.20-10.1.0.29"))["changed"]

@@ -12,6 +12,7 @@ tested_elsewhere:
   exception_without_effect: tests/integration/manage/network/test_rule_meaning.py
   groups_omitted: tests/integration/manage/network/test_exposure.py
   health_check_incomplete: tests/integration/manage/rows/test_load_balancer_checks.py
+  health_check_source_changes: tests/integration/manage/test_harmful_edits.py
   match_crashes_ovn: tests/integration/ovn/match/test_harmful_rules.py
   match_field_ignored: tests/integration/ovn/match/test_harmful_rules.py
   raw_route_open: tests/integration/manage/network/test_network_choices.py

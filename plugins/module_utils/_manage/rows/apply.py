@@ -97,6 +97,10 @@ def apply(
 
             replace_row(client, desired.entity.table, current.row.uuid, str(NEW), step.operations, step.guards)
         operations = [*step.guards, *step.operations, *acl_guards, logged(comment)]
+        if step.changed and not check:
+            from .recompute import recompute_operations
+
+            operations += recompute_operations(client, step.operations)
         if step.changed and wait != "none":
             from ..._ovn.southbound.wait import increment
 

@@ -44,9 +44,11 @@ def problems_and_warnings(
         return problems, existing_routes
     warnings = [*existing_routes, *side_effects(client, changes), *_duplicate_claims(client, changes)]
     if changes.touches("Load_Balancer", "Load_Balancer_Health_Check"):
+        from .health_check_sources import changed_check_sources
         from .health_checks import incomplete_health_checks
 
         warnings += incomplete_health_checks(client, changes)
+        warnings += changed_check_sources(client, changes)
     return [], warnings
 
 

@@ -214,6 +214,10 @@ class _Writer:
             plan.moves = address_moves(self.client, plan.operations)
         self._replace_rows(plan)
         request = [*plan.guards, *plan.operations, *plan.acl_guards, *journal_operations]
+        if plan.changes:
+            from ..rows.recompute import recompute_operations
+
+            request += recompute_operations(self.client, plan.operations)
         request.append(logged(self.record.request.text, self.record.user))
         if plan.changes and self.wait != "none":
             from ..._ovn.southbound.wait import increment

@@ -8,6 +8,7 @@ The hashes are those of OVN's branch main.
 
 from __future__ import annotations
 
+import operator
 import re
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple, Optional
@@ -45,6 +46,9 @@ HARMFUL_EDITS = (
     # ovn-northd keeps the value only if it is one IPv4 address. It frees the old value without clearing the pointer,
     # and frees it again at the next change of the row (abbc272ac).
     HarmfulEdit("Load_Balancer", "hairpin_snat_ip", "25.09", "", _is_no_longer_one_ipv4_address, "crash ovn-northd"),
+    # ovn-northd keeps the flows for the old value, before 24.03.6 (b5c13587f) and 24.03.5 (a5d6329ff).
+    HarmfulEdit("Load_Balancer", "neighbor_responder", "23.09", "24.09", operator.ne, "have no effect"),
+    HarmfulEdit("Load_Balancer", "add_route", "23.09", "24.09", operator.ne, "have no effect"),
 )
 
 
