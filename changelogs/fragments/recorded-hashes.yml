@@ -9,4 +9,6 @@ minor_changes:
   - apply - ``manual_edit_undone`` no longer needs the backup of the last change, so it works on any central host. It also finds edits in rows that the
     document changes too. The warning starts with an owner's second change after the upgrade.
 bugfixes:
+  - apply - no longer says that the Northbound matches the documents if ``drift`` would find a foreign rule or a row without an owner. Both playbooks name
+    these rows, and print the command that removes each one.
   - network - the summary of a change omitted many rules that the task restored after a manual edit, if the definition had an unrelated change too.

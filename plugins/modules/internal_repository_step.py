@@ -28,7 +28,7 @@ extends_documentation_fragment:
 options:
   step:
     description:
-      - V(review) plans the changes and tests them in a sandbox. V(compare) plans them, and lists the rules of others.
+      - V(review) plans the changes and tests them in a sandbox. V(compare) only plans them.
       - V(write) writes them, tests the site, and rolls back after a failure. In check mode, it only reviews.
       - V(find_backups) looks for the backups of the owners' last changes.
     type: str

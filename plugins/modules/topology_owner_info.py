@@ -174,7 +174,7 @@ def main() -> None:
             rules = foreign_rules(client, params["owners"], elsewhere)
             return {
                 "changed": False,
-                "foreign_rules": [rule._asdict() for rule in rules],
+                "foreign_rules": [rule.to_result() for rule in rules],
                 "changing": list(changing_owners(client, params)),
                 "repositories": Journal(client).repositories(),
             }

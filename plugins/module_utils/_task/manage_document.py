@@ -241,7 +241,7 @@ def result_of(module: AnsibleModule, outcome: TopologyOutcome, record: Record, h
     if record.backup_file and not record.request.undone:
         result["msg"] = how_to_undo(record)
     if outcome.plans[-1].ownership.exact:
-        result["unowned"] = outcome.plans[-1].unowned
+        result["unowned"] = [row.text for row in outcome.plans[-1].unowned]
     lines = list(record.reviewed.summary.lines)
     if lines or outcome.plans[-1].ownership.is_network:
         result["changes"] = lines

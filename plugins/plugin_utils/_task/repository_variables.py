@@ -125,7 +125,7 @@ class Variables:
     refuse_stale: bool = _row("ovn_apply_refuse_stale", [APPLY], _flag, True, Empty.ERROR)
     allow_reverts: Sequence[str] = _row("ovn_allow_reverts", [APPLY], names_in, ())
 
-    trusted: Sequence[str] = _row("ovn_drift_trusted", [DRIFT], names_in, ())
+    trusted: Sequence[str] = _row("ovn_drift_trusted", [APPLY, DRIFT], names_in, ())
 
     # These describe how Ansible was started.
     check: bool = False

@@ -329,7 +329,7 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
     assert "crm: apply has written this owner" in repository.answer
     crm.mkdir()
     repository.add("crm", {"name": "crm", "state": "absent"})
-    assert "removes subnets: data" in " ".join(
+    assert "replaces the following: - subnet data" in " ".join(
         repository.play("apply", ovn_owner="crm", ovn_apply_prune_limit="100%").split()
     )
     shutil.rmtree(crm)

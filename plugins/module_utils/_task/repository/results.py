@@ -13,6 +13,7 @@ from ..._diagnose.health.records import HopQuery
 from ..._manage.topology.checks.foreign_rules import ForeignRule
 from ..._manage.topology.history.interruption import Interruption
 from ..._manage.topology.ownership.source import Source
+from ..._manage.topology.planner.unowned_row import UnownedRow
 
 Counts = dict[str, dict[str, int]]  # the number of rows, by action and table
 Diff = dict[str, Any]  # in Ansible's format
@@ -32,7 +33,7 @@ class OwnerPlan(NamedTuple):
     digest: str
     counts: Counts
     summary: list[str]
-    unowned: list[str]
+    unowned: list[UnownedRow]
     interruptions: list[Interruption]
     warnings: list[Diagnostic]
     diff: Diff

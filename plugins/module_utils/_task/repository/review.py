@@ -8,9 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from ..._base.errors import NotFound, TaskError
+from ..._base.ovsdb.client import Client
 from ..._manage.repository.documents import OwnerChange
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
-from ..._manage.topology.checks.foreign_rules import foreign_rules
+from ..._manage.topology.checks.foreign_rules import ForeignRule, foreign_rules
 from ..._manage.topology.history.backup_files import BackupFailed
 from ..._manage.topology.history.last_change import last_change
 from ..._manage.topology.ownership.journal import time_of
@@ -26,11 +27,14 @@ from .task import RepositoryTask
 def compare(task: RepositoryTask) -> SitePlan:
     """Return the changes that the documents would make, and the rules of others that affect their ports."""
     plan = plan_in_any_order(task.new_review, task.documents("100%"))
-    task.restart_timeout(plan.staged)
     result = _described(task, plan)
-    elsewhere = places(task.params["managed_elsewhere"] or ())
-    result.foreign_rules = foreign_rules(plan.staged.unchanged(), task.params["owners"], elsewhere)
+    result.foreign_rules = _foreign_rules(task, plan.staged.unchanged())
     return result
+
+
+def _foreign_rules(task: RepositoryTask, client: Client) -> list[ForeignRule]:
+    task.restart_timeout(client)
+    return foreign_rules(client, task.params["owners"], places(task.params["managed_elsewhere"] or ()))
 
 
 def review(task: RepositoryTask) -> SitePlan:
@@ -59,6 +63,7 @@ def _review_once(task: RepositoryTask) -> SitePlan:
     if not task.params["undo"]:
         result.next_hops = list(changed_next_hops(task, plan))
         result.side_effects += undone_manual_edits(plan)
+        result.foreign_rules = _foreign_rules(task, plan.staged)
         result.undone_sources = dict(_undone_sources(task, plan))
     if not task.params["test"] or result.errors or result.unreviewed or result.is_incomplete:
         return result
@@ -128,7 +133,7 @@ def _owner_plan(task: RepositoryTask, owner: str, change: OwnerChange) -> OwnerP
         digest=result["digest"],
         counts=result["counts"],
         summary=result.get("changes", []),
-        unowned=result.get("unowned", []),
+        unowned=change.outcome.plans[-1].unowned,
         interruptions=list(change.record.reviewed.interruptions),
         warnings=change.warnings,
         diff=result.get("diff", {}),

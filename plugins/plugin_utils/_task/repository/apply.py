@@ -30,6 +30,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers
 
 from . import report
 from .expectation_lines import explain_lines, first, tested_lines, unmet_lines
+from .foreign_rows import MISMATCH, foreign_row_lines
 from .hop_probes import judge_next_hops, untested_lines
 from .interruptions import check_interruptions
 from .rollback import rollback_lines
@@ -194,11 +195,18 @@ class ApplyRun:
             notes.append(f"The tests assumed that these ports will be attached: {few(outcome.detached)}")
         return [*notes, *reviewed.notes, *interruption_lines(planned.interruptions)]
 
+    def _remaining_differences(self, planned: SitePlan) -> list[str]:
+        """Return the verdict that drift gives after this run, if it finds a difference."""
+        lines = list(foreign_row_lines(planned, self._variables.trusted))
+        if lines or report.abandoned_owners(self._site.run, planned):
+            return [MISMATCH, *lines]
+        return []
+
     def _checked(self, reviewed: ReviewedChange) -> RunAnswer:
         planned = reviewed.planned
         digest = report.digest_of(planned)
         details = report.change_lines(planned, self._variables.diff)
-        ending = self._notes(reviewed, WrittenChange())
+        ending = [*self._remaining_differences(planned), *self._notes(reviewed, WrittenChange())]
         ending.append(f"To apply this change and no other, add: {extra_vars_text(ovn_apply_digest=digest)}")
         lines = arranged("The documents can be applied. Nothing was changed.", details, ending)
         return RunAnswer(lines, changed=bool(planned.changing), artifacts={"ovn_apply_digest": digest})
@@ -210,9 +218,13 @@ class ApplyRun:
         repeated = [owner for owner in reviewed.planned.changing if owner not in owners]
         if repeated:
             notes.insert(0, f"Another run has just applied the same change of {', '.join(repeated)}.")
+        differences = self._remaining_differences(reviewed.planned)
+        if not owners and differences:
+            return RunAnswer([*differences, "Nothing was changed.", *notes])
         if not owners:
             return RunAnswer(["The Northbound matches the documents: no change.", *notes])
 
+        notes = [*differences, *notes]
         details = report.change_lines(reviewed.planned, self._variables.diff)
         if not self._variables.is_scratch_site:
             notes.append(f"To review a rollback, run: {report.undo_review_command(owners)}")

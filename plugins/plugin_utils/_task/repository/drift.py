@@ -5,15 +5,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.checks.foreign_rules import ForeignRule
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.marks import CLUSTER_OWNER
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import SitePlan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import arranged, playbook_command
 
 from . import report
+from .foreign_rows import MISMATCH, foreign_row_lines
 from .site import DocumentSite, RunAnswer, StepFailed
 from .stale import Checkout
 
@@ -29,7 +28,7 @@ def find_drift(site: DocumentSite) -> RunAnswer:
 
     errors = [f"{owner}: the comparison failed: {message}" for owner, message in planned.errors.items()]
     abandoned = [warning.text for warning in report.abandoned_owners(site.run, planned)]
-    differences = [*difference_lines(planned, site.variables.trusted), *abandoned]
+    differences = [*_change_lines(planned), *foreign_row_lines(planned, site.variables.trusted), *abandoned]
     ending = report.skipped_lines(site, planned)
     if not errors and not differences:
         return RunAnswer([f"The Northbound matches the documents of {few(site.run.owners)}.", *ending])
@@ -41,42 +40,12 @@ def find_drift(site: DocumentSite) -> RunAnswer:
     elif changed:
         ending.append("If the site is right, for instance after undo, correct the documents.")
         ending.append(f"If the documents are right, run: {playbook_command('apply')}")
-    verdict = "The Northbound does not match the documents." if differences else _UNKNOWN
+    verdict = MISMATCH if differences else _UNKNOWN
     return RunAnswer(arranged(verdict, [*errors, *differences], ending), report.FAILED, changed)
 
 
-def difference_lines(planned: SitePlan, trusted: Collection[str]) -> Iterator[str]:
-    """Name the owners whose rows differ from their documents, and the rows of others that affect them.
-
-    :param trusted: the owners and port groups whose rules may apply to the ports of others. The user has connected a
-        Kubernetes cluster on purpose.
-    """
-    ignored = {*trusted, CLUSTER_OWNER}
-    untrusted = [rule for rule in planned.foreign_rules if not _is_trusted(rule, ignored)]
+def _change_lines(planned: SitePlan) -> Iterator[str]:
     for plan in planned.plans:
-        owner = plan.owner
         if plan.changed:
-            yield from (
-                f"{owner}: northbound.ovn.apply would make this change: {line}" for line in report.summary(plan)
-            )
-        if plan.unowned:
-            yield (
-                f"{owner}: its rows contain rows without an owner; remove them, or adopt them into a document: "
-                f"{few(plan.unowned)}"
-            )
-
-        rules = [_rule_text(rule) for rule in untrusted if rule.owner == owner]
-        if rules := [text for text in rules if text not in plan.unowned]:
-            yield (
-                f"{owner}: rules of others apply to its ports; remove them, "
-                f"or add their owner or port group to ovn_drift_trusted: {few(rules)}"
-            )
-
-
-def _is_trusted(rule: ForeignRule, trusted: set[str]) -> bool:
-    return rule.author in trusted or (rule.parent_table == "Port_Group" and rule.parent in trusted)
-
-
-def _rule_text(rule: ForeignRule) -> str:
-    text = f"{rule.table} {rule.rule} in {rule.parent_table} {rule.parent}"
-    return f"{text}, by {rule.author}" if rule.author else text
+            for line in report.summary(plan):
+                yield f"{plan.owner}: northbound.ovn.apply would make this change: {line}"

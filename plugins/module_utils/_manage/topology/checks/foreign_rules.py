@@ -14,6 +14,7 @@ from ...._ovn.southbound.read import Row, native_rows, rows_of, with_external_id
 from ...._ovn.tables.columns import OWNER_KEY
 from ..ownership.managed_elsewhere import ColumnKey
 from ..planner.owners import describe
+from ..planner.unowned_row import removal_command
 from .acl_scope import is_guard_of_an_uplink, scope_of
 
 # The columns that hold rules, each with the table of these rules.
@@ -23,6 +24,7 @@ _RULES = {
     ("Logical_Router", "policies"): "Logical_Router_Policy",
     ("Logical_Router", "nat"): "NAT",
 }
+_COLUMNS = {table: column for (_parent_table, column), table in _RULES.items()}
 _ACL = Select("ACL", (), ("direction", "match"))
 
 
@@ -31,6 +33,7 @@ class ForeignRule(NamedTuple):
 
     :param parent: the name of the switch, router or port group that has it.
     :param author: its owner, if it has one.
+    :param command: removes it.
     """
 
     owner: str
@@ -39,6 +42,11 @@ class ForeignRule(NamedTuple):
     parent_table: str
     parent: str
     author: Optional[str]
+    command: str = ""
+
+    def to_result(self) -> dict[str, Optional[str]]:
+        """Return the rule as `topology_owner_info` lists it."""
+        return {field: value for field, value in self._asdict().items() if field != "command"}
 
 
 class _HeldRules(NamedTuple):
@@ -50,7 +58,7 @@ class _HeldRules(NamedTuple):
     table: str
     uuids: Collection[str]
     parent_table: str
-    parent: str
+    parent: Row
     hosts: Collection[str] = ()
 
 
@@ -61,17 +69,23 @@ def foreign_rules(client: Client, owners: Collection[str], elsewhere: frozenset[
     """
     if not owners:
         return []
-    columns = ("name", "ports", "acls", "external_ids")
+    columns = ("_uuid", "name", "ports", "acls", "external_ids")
     switches, groups = native_rows(client, Select("Logical_Switch", (), columns), Select("Port_Group", (), columns))
     acls: dict[str, Row] = {}
     rules = []
     for owner in owners:
         view = _OwnerView(client, owner, switches, groups, acls)
         for held in (*view.in_own_rows(elsewhere), *view.in_other_switches(), *view.in_other_groups()):
-            for rule in describe(client, held.table, held.uuids).values():
-                if rule.owner != owner and rule.owner not in held.hosts:
-                    rules.append(ForeignRule(owner, held.table, rule.label, held.parent_table, held.parent, rule.owner))
+            rules += _rules_of_others(client, owner, held)
     return sorted(rules, key=str)
+
+
+def _rules_of_others(client: Client, owner: str, held: _HeldRules) -> Iterator[ForeignRule]:
+    for uuid, rule in describe(client, held.table, held.uuids).items():
+        if rule.owner != owner and rule.owner not in held.hosts:
+            command = removal_command(held.parent_table, held.parent["_uuid"], _COLUMNS[held.table], uuid)
+            parent = held.parent["name"]
+            yield ForeignRule(owner, held.table, rule.label, held.parent_table, parent, rule.owner, command)
 
 
 class _OwnerView:
@@ -104,11 +118,11 @@ class _OwnerView:
             if ColumnKey(parent_table, column) in elsewhere:
                 continue
             own_rules = {rule["_uuid"] for rule in self._own_rows(table, "_uuid")}
-            for parent in self._own_rows(parent_table, "name", column):
+            for parent in self._own_rows(parent_table, "_uuid", "name", column):
                 uuids: Collection[str] = set(parent[column]) - own_rules
                 if table == "ACL":
                     uuids = self._matching_own_ports(uuids)
-                yield _HeldRules(table, uuids, parent_table, parent["name"])
+                yield _HeldRules(table, uuids, parent_table, parent)
 
     def in_other_switches(self) -> Iterator[_HeldRules]:
         """Return the ACLs of the switches of others in which the owner has ports, such as that of its uplink."""
@@ -116,7 +130,7 @@ class _OwnerView:
             host = owner_of(switch)
             if host != self._owner:
                 acls = self._matching_own_ports(switch["acls"])
-                yield _HeldRules("ACL", acls, "Logical_Switch", switch["name"], hosts=[host] if host else [])
+                yield _HeldRules("ACL", acls, "Logical_Switch", switch, hosts=[host] if host else [])
 
     def in_other_groups(self) -> Iterator[_HeldRules]:
         """Return the ACLs of the port groups of others.
@@ -126,11 +140,11 @@ class _OwnerView:
         owner_of_switch: dict[str, Optional[str]] = {}  # by the uuid of each port
         for switch in self._switches:
             owner_of_switch.update(dict.fromkeys(switch["ports"], owner_of(switch)))
-        for name, group in self._groups.items():
+        for group in self._groups.values():
             in_common = owner_of_switch.keys() & group["ports"]
             if owner_of(group) != self._owner and (in_common or not self._ports.isdisjoint(group["ports"])):
                 hosts = {host for uuid in in_common if (host := owner_of_switch[uuid])}
-                yield _HeldRules("ACL", self._matching_own_ports(group["acls"]), "Port_Group", name, hosts)
+                yield _HeldRules("ACL", self._matching_own_ports(group["acls"]), "Port_Group", group, hosts)
 
     def _matching_own_ports(self, uuids: Collection[str]) -> list[str]:
         if unread := set(uuids).difference(self._acls):

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator
+from typing import NamedTuple
 
 from ...._base.diagnostic import Diagnostic
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
@@ -19,9 +20,20 @@ from ..ownership.options import Ownership
 from ..ownership.shared_switches import is_shared
 from ..planner.owned_rows import has_values, listed_owners, owner_of
 from ..planner.owners import describe
+from ..planner.unowned_row import UnownedRow, removal_command
 
 
-def added_by_hand(client: Client, kinds: Kinds, known: Container[str], elsewhere: frozenset[ColumnKey]) -> list[str]:
+class _Parent(NamedTuple):
+    """A row of the owner, and its column that holds another row."""
+
+    node: Node
+    uuid: str
+    column: str
+
+
+def added_by_hand(
+    client: Client, kinds: Kinds, known: Container[str], elsewhere: frozenset[ColumnKey]
+) -> list[UnownedRow]:
     """Return the rows inside the owner's rows that neither an owner nor a program has marked.
 
     :param known: the uuids of the owner's rows and of those in the document.
@@ -34,15 +46,18 @@ def added_by_hand(client: Client, kinds: Kinds, known: Container[str], elsewhere
             uuids = [wire["_uuid"][1] for wire in wires if wire["_uuid"][1] in parents]
         for uuid, row in describe(client, table, uuids).items():
             if not row.is_marked:
-                unmarked.append(f"{table} {row.label} in {parents[uuid].kind.entity.table} {parents[uuid].label}")
+                parent = parents[uuid]
+                parent_table = parent.node.kind.entity.table
+                text = f"{table} {row.label} in {parent_table} {parent.node.label}"
+                unmarked.append(UnownedRow(text, removal_command(parent_table, parent.uuid, parent.column, uuid)))
     return sorted(unmarked)
 
 
 def _parents_of_unknown_rows(
     kinds: Kinds, known: Container[str], elsewhere: frozenset[ColumnKey]
-) -> dict[str, dict[str, Node]]:
+) -> dict[str, dict[str, _Parent]]:
     """Return the parent of each other row inside the owner's rows, by table and uuid."""
-    by_table: dict[str, dict[str, Node]] = {}
+    by_table: dict[str, dict[str, _Parent]] = {}
     for kind, nodes in kinds.items():
         for branch in kind.branches.values():
             if not branch.parent or ColumnKey(kind.entity.table, branch.column) in elsewhere:
@@ -50,14 +65,19 @@ def _parents_of_unknown_rows(
             parents = by_table.setdefault(branch.kind.entity.table, {})
             for node in nodes:
                 if node.exact and node.row:
-                    parents.update({uuid: node for uuid in node.row.values.get(branch.column, ()) if uuid not in known})
+                    parent = _Parent(node, node.row.uuid, branch.column)
+                    parents.update(
+                        {uuid: parent for uuid in node.row.values.get(branch.column, ()) if uuid not in known}
+                    )
     return by_table
 
 
-def added_by_hand_warning(rows: list[str], wording: Wording) -> Iterator[Diagnostic]:
+def added_by_hand_warning(rows: list[UnownedRow], wording: Wording) -> Iterator[Diagnostic]:
     """Warn about the result of `added_by_hand`."""
     if rows:
-        problem = f"{wording.keeps_rows} without an owner, which the document does not have: {few(rows)}"
+        problem = (
+            f"{wording.keeps_rows} without an owner, which the document does not have: {few(row.text for row in rows)}"
+        )
         yield Diagnostic("unowned_rows_kept", "", problem, wording.remedy_for_unowned_rows)
 
 

@@ -33,6 +33,7 @@ from ..ownership.options import Ownership
 from ..ownership.shared_switches import is_shared
 from .ambiguous_rows import Rivalry
 from .snapshot import RowIndex
+from .unowned_row import UnownedRow
 
 if TYPE_CHECKING:
     from ...effects.address_moves import AddressMoves
@@ -64,7 +65,7 @@ class TreePlan:
     moved: dict[str, str] = field(default_factory=dict)  # the name of the old parent of each port that moves, by uuid
     # the uuids of the shared switches with ports of the owner, and of their shared ports
     shared: set[str] = field(default_factory=set)
-    unowned: list[str] = field(default_factory=list)
+    unowned: list[UnownedRow] = field(default_factory=list)
     stopped_ports: list[str] = field(default_factory=list)
     moves: Optional[AddressMoves] = None
     crosses_border: bool = False
