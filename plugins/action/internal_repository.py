@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Mapping
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
@@ -146,8 +147,11 @@ class ActionModule(ActionBase):
 
     def _document(self, owner: str, directory: str) -> Any:
         lookup = lookup_loader.get("northbound.ovn.document", loader=self._loader, templar=self._templar)
+        # Without these directories, the lookups in a template would only search beside the collection's playbook.
+        repository = [directory, str(Path(directory).parents[1]), str(Path.cwd())]
+        search_path = [*repository, *self._variables.get("ansible_search_path", ())]
         try:
-            return lookup.run([directory], self._variables)[0]
+            return lookup.run([directory], {**self._variables, "ansible_search_path": search_path})[0]
         except AnsibleError as e:
             raise StepFailed([f"{owner}: {e}"]) from e
 

@@ -35,12 +35,17 @@ def joined(path: Path, text: Callable[[Path], str]) -> dict[str, Any]:
     return document
 
 
+def is_ignored(name: str) -> bool:
+    """Whether a file in the directory of a document is hidden, a note or a backup."""
+    return name.startswith(".") or name.endswith(_IGNORED)
+
+
 def _is_part(path: Path) -> bool:
     """Whether a file is a part of the document.
 
     Skipping one with a wrong name would remove its rows, so that is an error.
     """
-    if path.name.startswith(".") or path.name.endswith(_IGNORED):
+    if is_ignored(path.name):
         return False
     if path.is_dir() or not path.name.removesuffix(".j2").endswith(_ENDINGS):
         raise InvalidValue(

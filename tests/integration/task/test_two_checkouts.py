@@ -8,15 +8,21 @@ from __future__ import annotations
 import json
 import os
 import random
+import re
 import shutil
 import subprocess
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Timeout
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.change import SiteChange
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.settings import document_settings
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.site import RunAnswer
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository.versions import short_hash
 from ansible_collections.northbound.ovn.tests.support.network_databases import add_site
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
@@ -24,6 +30,7 @@ from ansible_collections.northbound.ovn.tests.support.runner import run_module
 
 OWNERS = ("crm", "shop")
 STALE = "so its documents revert that change"
+REPEATS = "this run repeats the change that first rolled back"
 UNKNOWN = "The Git history here cannot show"
 
 
@@ -31,13 +38,20 @@ class Clone:
     def __init__(self, runs: RepositoryRuns, path: Path, *options: str) -> None:
         self.runs = runs
         self.path = path
-        subprocess.run(["git", "clone", "-q", *options, f"file://{path.parent}/origin", path], check=True)
-        self.git("config", "user.name", path.name)
-        self.git("config", "user.email", f"{path.name}@example.org")
+        subprocess.run(
+            ["git", "-c", "protocol.file.allow=always", "clone", "-q", *options, f"file://{path.parent}/origin", path],
+            check=True,
+        )
 
     def git(self, *arguments: str) -> str:
-        environment = {**os.environ, "GIT_CONFIG_GLOBAL": os.devnull}
-        return subprocess.check_output(["git", *arguments], cwd=self.path, env=environment, text=True).strip()
+        settings = [
+            "protocol.file.allow=always",
+            f"user.name={self.path.name}",
+            f"user.email={self.path.name}@example.org",
+        ]
+        command = ["git", *(word for setting in settings for word in ("-c", setting)), *arguments]
+        environment = {**os.environ, "GIT_CONFIG_GLOBAL": os.devnull, "GIT_EDITOR": "true"}
+        return subprocess.check_output(command, cwd=self.path, env=environment, text=True).strip()
 
     def edit(self, owner: str, *workloads: str) -> None:
         file = self.path / "documents" / owner / "network.json"
@@ -47,9 +61,21 @@ class Clone:
 
     def commit(self, owner: str, *workloads: str) -> str:
         self.edit(owner, *workloads)
+        return self.commit_all()
+
+    def commit_all(self) -> str:
+        self.git("submodule", "-q", "foreach", "git add . && git commit -q --allow-empty -m Edit")
         self.git("add", ".")
-        self.git("commit", "-q", "--allow-empty", "-m", f"{self.path.name} edits {owner}: {workloads}")
+        self.git("commit", "-q", "--allow-empty", "-m", f"Edit by {self.path.name}")
         return self.git("rev-parse", "HEAD")
+
+    def squash(self, base: str) -> None:
+        self.git("reset", "-q", "--soft", base)
+        self.git("commit", "-q", "--allow-empty", "-m", "Squashed")
+
+    def workloads(self, owner: str) -> set[str]:
+        names = json.loads((self.path / "documents" / owner / "network.json").read_text())["workloads"]
+        return {name.partition("-")[2] for name in names}
 
     def pull(self) -> None:
         self.git("pull", "-q", "--rebase", "-Xtheirs", "origin", "main")
@@ -57,11 +83,35 @@ class Clone:
     def push(self) -> None:
         self.git("push", "-q", "origin", "HEAD:main")
 
-    def apply(self, fails: str | None = "", revision: str = "", **settings: Any) -> RunAnswer:
+    def apply(self, fails: str | None = "", job: dict[str, str] | None = None, **settings: Any) -> RunAnswer:
         documents = self.path / "documents"
-        self.runs.checkout = document_settings(documents, [], [], self.path.name, {"awx_project_revision": revision})
+        self.runs.checkout = document_settings(documents, [], [], self.path.name, job or {})
         self.runs.documents = {owner: json.loads((documents / owner / "network.json").read_text()) for owner in OWNERS}
         return self.runs.apply(fails, **settings)
+
+
+def link_shop(operator: Clone) -> None:
+    """Move the shop's file out of its directory."""
+    operator.git("mv", "documents/shop/network.json", "shop.json")
+    (operator.path / "documents/shop").mkdir(exist_ok=True)
+    (operator.path / "documents/shop/network.json").symlink_to("../../shop.json")
+    operator.commit_all()
+    operator.push()
+
+
+def split_shop(operator: Clone) -> None:
+    """Move the shop's directory to a repository of its own."""
+    origin = operator.path.parent / "shop.git"
+    operator.git("init", "-q", "--bare", "--initial-branch=main", str(origin))
+    root = operator.git("commit-tree", "-m", "Start", "HEAD:documents/shop")
+    operator.git("push", "-q", str(origin), f"{root}:refs/heads/main")
+    operator.git("rm", "-qr", "documents/shop")
+    operator.git("submodule", "-q", "add", f"file://{origin}", "documents/shop")
+    operator.git("commit", "-qm", "Split the repository")
+    operator.push()
+
+
+LAYOUTS: dict[str, Callable[[Clone], None]] = {"plain": Clone.push, "link": link_shop, "submodule": split_shop}
 
 
 @pytest.fixture(name="clone")
@@ -142,12 +192,182 @@ def test_undone_commit_is_forgotten(clone: Callable[..., Clone]) -> None:
     first.commit("shop", "a", "b")
     first.apply()
     first.runs.undo("shop")
-    first.apply(check=True)
-    assert "this run repeats the change that first rolled back" in str(first.runs.warnings)
     second.commit("shop", "a", "c")
+    second.apply()
+
+
+def test_undone_change_needs_a_confirmation(clone: Callable[..., Clone]) -> None:
+    first = clone("first")
+    commit = first.commit("shop", "a", "b")
+    first.push()
+    first.apply()
+    first.runs.undo("shop")
+    assert f"-e ovn_allow_reverts={commit[:12]}" in str(first.apply(REPEATS).lines)
+    first.apply(allow_reverts=commit[:12], check=True)
+
+    second = clone("second")
+    second.commit("shop", "a", "b", "unrelated")
+    second.apply(REPEATS)
+    second.commit("shop", "a", "unrelated")
     second.apply(check=True)
-    first.runs.undo("shop")  # restores the change
+    first.commit("shop", "a", "b", "correction")
+    first.apply()
+
+
+def test_automatic_rollback_can_be_retried(clone: Callable[..., Clone], monkeypatch: pytest.MonkeyPatch) -> None:
+    first = clone("first")
+    first.commit("shop", "a", "b")
+    with monkeypatch.context() as patch:
+        patch.setattr(SiteChange, "_wait_for_effect", Mock(side_effect=Timeout("ovn-northd is down")))
+        first.apply("shop: the change was rolled back")
+    assert first.apply().changed
+    assert "undone_change_repeated" in first.runs.repeated
+
+
+@pytest.mark.parametrize("count", [2, 10])
+def test_squashed_branch(clone: Callable[..., Clone], count: int) -> None:
+    """The record of a long branch has no common commit."""
+    first, second = clone("first"), clone("second")
+    for number in range(count):
+        first.commit("shop", "a", f"b{number}")
+    first.apply()
+    second.commit("shop", "a", "b0")
     second.apply(STALE)
+
+    first.squash("origin/main")
+    first.push()
+    third = clone("third")
+    third.commit("shop", "c")
+    assert third.apply().changed
+
+
+def test_revocation_on_a_branch_that_was_squashed_before(clone: Callable[..., Clone]) -> None:
+    first, second = clone("first"), clone("second")
+    first.commit("shop", "a", "b")
+    first.apply()
+    second.commit("shop", "a", "b")  # the squashed commit
+    first.commit("shop", "a")
+    first.apply()
+    second.apply(STALE)
+
+    third = clone("third")  # it has never had the workload
+    third.commit("shop", "a", "c")
+    third.apply()
+
+
+def test_amended_commit(clone: Callable[..., Clone]) -> None:
+    first = clone("first")
+    first.commit("shop", "a", "tpyo")
+    first.apply()
+    first.edit("shop", "a", "typo")
+    first.git("commit", "-qa", "--amend", "--no-edit")
+    first.apply()
+    first.git("reset", "-q", "--hard", "HEAD^")
+    first.apply(STALE)
+
+
+def test_file_behind_a_link_counts(clone: Callable[..., Clone]) -> None:
+    first = clone("first")
+    link_shop(first)
+    second = clone("second")
+    first.edit("shop", "a", "b")
+    first.apply()
+    second.apply("the uncommitted edits of commit")
+    first.commit_all()
+    first.push()
+    second.pull()
+    second.commit("shop", "a", "c")
+    second.apply()
+    first.apply(STALE)
+
+
+def test_data_of_a_template_counts(clone: Callable[..., Clone]) -> None:
+    first = clone("first")
+    (first.path / "documents/shop/more.yml.j2").write_text("{}")
+    first.commit_all()
+    first.push()
+    second = clone("second")
+    (first.path / "hosts.csv").write_text("b")
+    first.commit_all()
+    first.apply(check=True)
+    first.runs.documents["shop"]["workloads"]["shop-b"] = {}  # as the template would
+    first.runs.apply()
+    second.apply(STALE)
+    (second.path / "hosts.csv").write_text("b")
+    second.commit_all()
+    second.apply()
+
+
+def test_checkout_that_git_refuses(clone: Callable[..., Clone], monkeypatch: pytest.MonkeyPatch) -> None:
+    job, first = clone("job"), clone("first")
+    job.commit("shop", "a", "b")
+    job.push()
+    with monkeypatch.context() as patch:
+        patch.setenv("GIT_TEST_ASSUME_DIFFERENT_OWNER", "1")
+        refusal = str(job.apply("safe.directory").lines)
+        assert "-e ovn_apply_refuse_stale=false" in refusal
+        job.apply(refuse_stale=False)
+
+    refusal = "\n".join(first.apply("lacks the version without a known commit").lines)
+    first.apply(allow_reverts=re.findall(r"ovn_allow_reverts=(\w+)", refusal), check=True)
+    first.pull()
+    first.commit("shop", "a", "b", "c")
+    first.apply()
+
+
+def test_run_from_a_hook(clone: Callable[..., Clone], monkeypatch: pytest.MonkeyPatch) -> None:
+    first, second = clone("first"), clone("second")
+    first.commit("shop", "a", "b")
+    first.apply()
+    monkeypatch.setenv("GIT_DIR", ".git")
+    second.apply(STALE)
+
+
+def test_awx_job_on_another_branch(clone: Callable[..., Clone], nb: Ovsdb) -> None:
+    awx, first = clone("awx"), clone("first")
+    project = {"awx_project_revision": awx.git("rev-parse", "HEAD"), "awx_project_scm_branch": "main"}
+    shutil.rmtree(awx.path / ".git")
+    awx.edit("shop", "a", "b")
+    awx.apply(job={**project, "awx_job_scm_branch": "feature"})
+    assert not run_module("topology_history_info", {"remotes": nb.remotes})["changes"][0]["commit"]
+    first.apply(STALE)
+    awx.edit("shop", "a")
+    assert UNKNOWN in str(awx.apply(job={**project, "awx_job_scm_branch": "main"}).lines)
+
+
+def test_revert_by_a_shallow_clone(clone: Callable[..., Clone]) -> None:
+    first = clone("first")
+    first.commit("shop", "a", "b")
+    first.push()
+    first.apply()
+    second = clone("second")
+    first.commit("shop", "a")
+    first.push()
+    clone("pipeline", "--depth=1").apply()
+    second.apply(STALE)
+
+
+@pytest.mark.parametrize("layout", ["plain", "link", "submodule"])
+def test_record_of_the_first_release(clone: Callable[..., Clone], nb: Ovsdb, layout: str) -> None:
+    """It has no history. With a link or a submodule, it wrongly has uncommitted edits."""
+    first = clone("first")
+    LAYOUTS[layout](first)
+    second = clone("second", "--recurse-submodules")
+    base = first.git("rev-parse", "HEAD")
+    commit = first.commit("shop", "a", "b")
+    first.apply()
+    record = {
+        "commit": commit,
+        "content": short_hash(first.git("hash-object", "documents/shop/network.json") + "\tnetwork.json"),
+        "base": "" if layout == "submodule" else base,
+        "checkout": "" if layout == "plain" else "0123456789abcdef",
+    }
+    (key,) = [key for key, _value in nb.row("NB_Global")["external_ids"][1] if key.endswith(":source:shop")]
+    nb.ctl("set", "NB_Global", ".", f"external_ids:{json.dumps(key)}={json.dumps(json.dumps(record))}")
+
+    second.apply(STALE)
+    first.commit("shop", "a", "b", "c")
+    first.apply()
 
 
 def test_removed_network(clone: Callable[..., Clone], nb: Ovsdb) -> None:
@@ -172,47 +392,73 @@ def test_history_that_cannot_be_checked(clone: Callable[..., Clone]) -> None:
     assert UNKNOWN in str(clone("shallow", "--depth=1").apply(check=True).lines)
 
     shutil.rmtree(first.path / ".git")
-    assert UNKNOWN in str(first.apply(revision=commit).lines)
+    assert UNKNOWN in str(first.apply(job={"awx_project_revision": commit}).lines)
     first.edit("shop", "a")
-    assert UNKNOWN not in str(first.apply(revision=commit).lines)
+    assert UNKNOWN not in str(first.apply(job={"awx_project_revision": commit}).lines)
 
 
+@pytest.mark.parametrize(
+    "layout", ["plain", *(pytest.param(name, marks=pytest.mark.slow) for name in ("link", "submodule"))]
+)
 @pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(1, 20))])
-def test_random_order(clone: Callable[..., Clone], nb: Ovsdb, seed: int) -> None:
-    """Each commit adds a workload of its own, so the ports show which applied commits a run has undone."""
-    chance = random.Random(seed)
-    clones = [clone("first"), clone("second")]
-
-    def workloads(operator: Clone, owner: str) -> set[str]:
-        return set(json.loads((operator.path / "documents" / owner / "network.json").read_text())["workloads"])
+def test_random_order(
+    clone: Callable[..., Clone], nb: Ovsdb, monkeypatch: pytest.MonkeyPatch, layout: str, seed: int
+) -> None:
+    """Each edit adds a workload of its own, so the ports show which applied edits a run has undone."""
+    chance = random.Random(f"{layout} {seed}")
+    founder = clone("second founder")
+    LAYOUTS[layout](founder)
+    founder.commit("shop", "a", "first")
+    founder.apply(refuse_stale=False)
+    synchronize(founder, "merge")
+    clones = [clone(name, "--recurse-submodules") for name in ("first", "second")]
 
     def applied() -> set[str]:
         return {port["name"] for port in nb.rows("Logical_Switch_Port") if not port["type"]}
 
-    refusals = 0
     for step in range(40):
         operator = chance.choice(clones)
-        action = chance.choice(["commit", "synchronize", "apply", "apply"])
-        if action == "commit":
+        action = chance.choice(["commit", "commit", "edit", "synchronize", "apply", "apply", "refused"])
+        print(step, operator.path.name, action)
+        if action in ("commit", "edit"):
             owner = chance.choice(OWNERS)
-            operator.commit(owner, *(name.partition("-")[2] for name in sorted(workloads(operator, owner))), str(step))
+            operator.edit(owner, *sorted(operator.workloads(owner)), str(step))
+            if action == "commit":
+                operator.commit_all()
         elif action == "synchronize":
-            merge(operator, workloads)
+            synchronize(operator, chance.choice(["merge", "rebase", "squash"]))
+        elif action == "refused":
+            before = applied()
+            with monkeypatch.context() as patch:
+                patch.setenv("GIT_TEST_ASSUME_DIFFERENT_OWNER", "1")
+                operator.apply(fails=None)
+            assert before == applied()
         else:
             before = applied()
-            is_up_to_date = before <= workloads(operator, "crm") | workloads(operator, "shop")
+            known = {f"{owner}-{name}" for owner in OWNERS for name in operator.workloads(owner)}
             answer = operator.apply(fails=None)
             assert before <= applied(), answer.lines
-            assert bool(answer.failure) is not is_up_to_date, answer.lines
-            refusals += bool(answer.failure)
-    print(f"{refusals} runs were refused")
+            assert bool(answer.failure) is not (before <= known), answer.lines
 
 
-def merge(operator: Clone, workloads: Callable[[Clone, str], set[str]]) -> None:
+def synchronize(operator: Clone, method: str) -> None:
     """Pull and push, and resolve conflicts by keeping the workloads of both sides."""
-    operator.git("fetch", "-q")
-    names = {owner: workloads(operator, owner) for owner in OWNERS}
-    operator.git("merge", "-q", "--no-edit", "-Xtheirs", "origin/main")
+    operator.commit_all()
+    names = {owner: operator.workloads(owner) for owner in OWNERS}
+    submodules = ["documents/shop"] if (operator.path / ".gitmodules").exists() else []
+    for repository in [*submodules, "."]:
+        git = partial(operator.git, "-C", repository)
+        git("fetch", "-q", "--no-recurse-submodules")
+        if repository == "." and submodules:
+            git("reset", "-q", "--hard", "origin/main")  # Git cannot merge the commits of a submodule
+        elif method == "rebase":
+            git("rebase", "-q", "-Xours", "origin/main")
+        else:
+            git("merge", "-q", "--no-edit", "-Xtheirs", "origin/main")
+        if method == "squash":
+            git("reset", "-q", "--soft", "origin/main")
     for owner in OWNERS:
-        operator.commit(owner, *(name.partition("-")[2] for name in sorted(names[owner] | workloads(operator, owner))))
+        operator.edit(owner, *sorted(names[owner] | operator.workloads(owner)))
+    operator.commit_all()
+    operator.git("submodule", "-q", "foreach", "git push -q origin HEAD:main")
     operator.push()

@@ -29,7 +29,7 @@ from ..manage_document import allowed_interruptions, result_of
 from ..module import southbound
 from ..warning_module import warn
 from .results import Diff, Rollback, WrittenChange
-from .task import RepositoryTask
+from .task import AUTOMATIC_ROLLBACK, RepositoryTask
 
 _PATIENCE = 15  # seconds; a running chassis answers within one
 
@@ -151,7 +151,7 @@ class SiteChange:
             if not overtaken:
                 for error in plan.errors.values():
                     raise error
-                comment = ": ".join(filter(None, ["Automatic rollback", self._params["comment"]]))
+                comment = ": ".join(filter(None, [AUTOMATIC_ROLLBACK, self._params["comment"]]))
                 task.write(backups, plan.digests, comment=comment[: LONGEST["comment"]])
                 rollback.restored = list(changes)
                 return

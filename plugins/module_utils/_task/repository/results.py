@@ -80,6 +80,19 @@ class ExpectationResults(NamedTuple):
     simulated_because: Optional[str]
 
 
+class UndoneChange(NamedTuple):
+    """A change by `apply` that was rolled back.
+
+    :param user: who has rolled it back.
+    :param is_automatic: `apply` has rolled it back itself.
+    """
+
+    source: Source
+    user: str
+    time: str
+    is_automatic: bool
+
+
 @dataclass
 class SitePlan:
     """The result of the `review` and `compare` steps.
@@ -88,7 +101,7 @@ class SitePlan:
     :param repository: the name of this run's repository.
     :param repositories: the repository of each owner in the Northbound.
     :param sources: the version that was last applied, for each changing owner.
-    :param undone_sources: the version that was rolled back, for each changing owner whose last change is a rollback.
+    :param undone: the change that was rolled back, for each changing owner whose last change is a rollback.
     :param unreviewed: the owners whose change does not have a reviewed digest.
     :param is_incomplete: a part of the reviewed change is missing.
     :param test_error: why the expectations could not be tested.
@@ -102,7 +115,7 @@ class SitePlan:
     # Only from `compare`:
     foreign_rules: list[ForeignRule] = field(default_factory=list)
     # Only from `review`:
-    undone_sources: dict[str, Source] = field(default_factory=dict)
+    undone: dict[str, UndoneChange] = field(default_factory=dict)
     unreviewed: list[str] = field(default_factory=list)
     is_incomplete: bool = False
     next_hops: list[NextHop] = field(default_factory=list)

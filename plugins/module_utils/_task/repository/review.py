@@ -19,9 +19,9 @@ from ..._manage.topology.ownership.managed_elsewhere import places
 from ..._manage.topology.ownership.source import Source
 from ..manage_document import result_of
 from .next_hops import changed_next_hops
-from .results import BackupSearch, LastChange, OwnerPlan, SitePlan
+from .results import BackupSearch, LastChange, OwnerPlan, SitePlan, UndoneChange
 from .side_effects import lost_failovers, lost_groups, undone_manual_edits
-from .task import RepositoryTask
+from .task import AUTOMATIC_ROLLBACK, RepositoryTask
 
 
 def compare(task: RepositoryTask) -> SitePlan:
@@ -64,7 +64,7 @@ def _review_once(task: RepositoryTask) -> SitePlan:
         result.next_hops = list(changed_next_hops(task, plan))
         result.side_effects += undone_manual_edits(plan)
         result.foreign_rules = _foreign_rules(task, plan.staged)
-        result.undone_sources = dict(_undone_sources(task, plan))
+        result.undone = dict(_undone_changes(task, plan))
     if not task.params["test"] or result.errors or result.unreviewed or result.is_incomplete:
         return result
 
@@ -79,17 +79,18 @@ def _review_once(task: RepositoryTask) -> SitePlan:
     return result
 
 
-def _undone_sources(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[tuple[str, Source]]:
-    """Return the owners whose last change is a rollback, each with the source of what it has rolled back."""
+def _undone_changes(task: RepositoryTask, plan: RepositoryPlan) -> Iterator[tuple[str, UndoneChange]]:
+    """Return the owners whose last change is the rollback of a change by `apply`."""
     entries = task.journal.entries()
     for owner in plan.changing:
         change = task.journal.latest(owner)
         entry = entries.get(str(change), {})
         if not entry.get("undone") or not isinstance(entry.get("replaced_source"), dict):
             continue
-        source = Source.parse({**entry["replaced_source"], "user": entry.get("user"), "change": change})
-        if source:
-            yield owner, source
+        source = Source.parse(entry["replaced_source"])
+        if source and source.change == entry["undone"]:
+            is_automatic = str(entry.get("comment")).startswith(AUTOMATIC_ROLLBACK)
+            yield owner, UndoneChange(source, str(entry.get("user")), time_of(str(change)), is_automatic)
 
 
 def _check_backups(task: RepositoryTask, plan: RepositoryPlan) -> None:

@@ -47,6 +47,8 @@ from ..sandbox_change import PlannedChange
 from ..warning_module import warn
 from .results import ExpectationResults, FailedCheck
 
+AUTOMATIC_ROLLBACK = "Automatic rollback"  # begins the comment in the journal
+
 
 class RepositoryTask:
     """One call of the module. `invalid` has the error of each document that cannot be read."""

@@ -35,7 +35,7 @@ from .hop_probes import judge_next_hops, untested_lines
 from .interruptions import check_interruptions
 from .rollback import rollback_lines
 from .site import DocumentSite, ModuleResult, RunAnswer, StepFailed
-from .stale import Checkout
+from .stale import check_history, sources_of
 
 _WITHOUT_PROBES = "If the new next hop will only come up later, add: -e ovn_apply_probe_uplinks=false"
 
@@ -61,7 +61,6 @@ class ApplyRun:
     def __init__(self, site: DocumentSite) -> None:
         self._site = site
         self._variables = site.variables
-        self._checkout = Checkout(site.run)
         self.failures: list[FailedCheck] = []
         self.pending: Optional[ReviewedChange] = None
 
@@ -126,7 +125,7 @@ class ApplyRun:
 
         self._check_test(planned)
         check_interruptions(planned, variables)
-        sources = self._checkout.sources([plan.owner for plan in planned.staged])
+        sources = sources_of(self._site.run, [plan.owner for plan in planned.staged])
         return ReviewedChange(planned, sources, notes)
 
     def _check_test(self, planned: SitePlan) -> None:
@@ -147,18 +146,25 @@ class ApplyRun:
         raise StepFailed(lines)
 
     def _check_history(self, planned: SitePlan) -> list[str]:
-        """Warn about the changes of others that the run reverts, or refuse. Return the lines about what is unknown."""
-        reverts, notes = self._checkout.reverts(planned)
-        is_guarded = self._variables.refuse_stale
-        if is_guarded and not all(revert.is_among(self._variables.allow_reverts) for revert in reverts):
-            commits = ",".join(dict.fromkeys(revert.commit for revert in reverts))
+        """Refuse to revert what the documents do not know about. Return the lines about what is unknown."""
+        history = check_history(self._site.run, planned)
+        reverts = [*history.missing, *history.undone]
+        errors = [f"Git cannot read this checkout's history: {error}" for error in dict.fromkeys(history.errors)]
+        if self._variables.refuse_stale and errors:
+            option = extra_vars_text(ovn_apply_refuse_stale="false")
+            raise StepFailed([*errors, f"To apply without checking that the checkout is up to date, add: {option}"])
+        if self._variables.refuse_stale and not all(
+            revert.is_among(self._variables.allow_reverts) for revert in reverts
+        ):
+            option = extra_vars_text(ovn_allow_reverts=list(dict.fromkeys(revert.confirmation for revert in reverts)))
             lines = [*report.change_lines(planned, has_diff=False), *(revert.warning.text for revert in reverts)]
-            raise StepFailed(
-                [*lines, f"To revert that change on purpose, add: {extra_vars_text(ovn_allow_reverts=commits)}"]
-            )
-        for warning in [*(revert.warning for revert in reverts), *self._checkout.repetitions(planned)]:
+            raise StepFailed([*lines, f"To make this change on purpose, add: {option}"])
+
+        for warning in [*(revert.warning for revert in reverts), *history.retried]:
             self._site.host.add_warning(warning, in_answer=True)
-        return notes
+        if history.unknown:
+            return [*errors, f"The Git history here cannot show whether the documents contain {few(history.unknown)}."]
+        return errors
 
     def _unmet_expectations(self, test: Optional[ExpectationResults]) -> str:
         """Return why a test has failed; empty if it has not."""

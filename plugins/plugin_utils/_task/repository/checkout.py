@@ -1,21 +1,34 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The Git checkout that has the documents, and whether its history contains what was applied before."""
+"""Record the version of an owner's directory, and decide whether a checkout contains a recorded version.
+
+A rebase or a squash replaces the applied commit. So the record also says which values the last commits have changed,
+and a checkout contains the version if its own history has made these changes.
+"""
 
 from __future__ import annotations
 
-import hashlib
 import socket
-import subprocess
+from abc import ABC, abstractmethod
 from enum import Enum, auto
 from functools import cached_property
 from pathlib import Path
 from typing import Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.source import Source
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.source import (
+    NO_COMMIT,
+    Source,
+    Step,
+    history_text,
+)
 
-_MOST_COMMITS = 100  # to search for the content of a commit that was rebased
+from .git import Git
+from .versions import Version, Versions, content_of, has_templates, short_hash, untracked_version
+
+_MOST_COMMITS = 100  # to search
+_MOST_STEPS = 8  # to record; every task reads the journal
+_MOST_CHANGES = 6  # of each step; a checkout that lacks a commit lacks any sample of its changes
 
 
 class Seen(Enum):
@@ -26,100 +39,208 @@ class Seen(Enum):
     UNKNOWN = auto()
 
 
-def head_of(directory: Path) -> str:
-    """Return the commit of a directory; empty if Git does not track it."""
-    if not _git(directory, "ls-files", "--", "."):
-        return ""
-    return "".join(_git(directory, "rev-parse", "--verify", "HEAD") or ())
+class OwnerDirectory(ABC):
+    """The directory of one owner."""
+
+    def __init__(self, directory: Path) -> None:
+        self._directory = directory
+        self._checkout = short_hash(socket.gethostname(), str(directory.resolve()))
+
+    @abstractmethod
+    def source(self) -> Source:
+        """Return the version that the directory has now."""
+
+    @abstractmethod
+    def has_seen(self, source: Source) -> Seen:
+        """Return whether a version is this one or an earlier one."""
+
+    @abstractmethod
+    def is_at(self, source: Source) -> bool:
+        """Whether the directory has exactly this version."""
+
+    def keeps(self, source: Source, before: Source) -> bool:
+        """Whether the directory is known to have the whole change from one version to another."""
+        return self.is_at(source)
 
 
-def _git(directory: Path, *arguments: str) -> Optional[list[str]]:
-    """Return the lines that Git prints; `None` if it fails or is not installed."""
-    command = ["git", "--literal-pathspecs", "-c", "core.quotePath=false", "-C", str(directory), *arguments]
-    try:
-        done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, check=True, timeout=60)
-    except (OSError, subprocess.SubprocessError):
-        return None
-    return done.stdout.decode(errors="replace").splitlines()
+class UntrackedDirectory(OwnerDirectory):
+    """A directory without a Git history.
+
+    :param revision: the commit that AWX has copied it from; empty if that is unknown.
+    """
+
+    def __init__(self, directory: Path, revision: str) -> None:
+        super().__init__(directory)
+        self._revision = revision
+        version = untracked_version(directory)
+        self._content = "" if has_templates(version) else content_of(version)
+
+    def source(self) -> Source:
+        """Without a commit, the record still replaces the last one, which an outdated checkout would match."""
+        if self._revision:
+            return Source(self._revision, self._content, base=self._revision)
+        return Source(NO_COMMIT, self._content, checkout=self._checkout)
+
+    def has_seen(self, source: Source) -> Seen:
+        """Only the same version and the directory's own are known."""
+        is_own = not source.has_commit and not self._revision and source.checkout == self._checkout
+        return Seen.YES if is_own or self.is_at(source) else Seen.UNKNOWN
+
+    def is_at(self, source: Source) -> bool:
+        """Compare the commit or the content."""
+        if source.commit == self._revision and not source.checkout:
+            return True
+        return bool(self._content) and source.content == self._content
 
 
-def _hash(*lines: str) -> str:
-    return hashlib.sha256("\n".join(lines).encode()).hexdigest()[:16]
-
-
-class OwnerHistory:
-    """The versions of one owner's directory.
+class TrackedDirectory(OwnerDirectory):
+    """A directory in a Git checkout. Each method can raise `GitFailed`.
 
     :param head: the commit at which the documents were read.
     """
 
     def __init__(self, directory: Path, head: str) -> None:
-        self._directory = directory
+        super().__init__(directory)
+        self._git = Git(directory)
         self._head = head
 
+    @cached_property
+    def _versions(self) -> Versions:
+        return Versions(self._git, self._head)
+
+    @cached_property
+    def _is_committed(self) -> bool:
+        return not self._versions.changes(self._versions.at(self._head), self._versions.current)
+
     def source(self) -> Source:
-        """Return the version that the directory has now."""
-        commits = self._commits(self._head, most=2)
-        is_committed = self._content == self._content_at(self._head)
-        earlier = commits[1:] if is_committed else commits
-        has_templates = any(name.endswith(".j2") for name in self._files)
+        """Return the commit, and what identifies the version without it."""
+        current = self._versions.current
+        commits = self._versions.commits(self._head, _MOST_COMMITS)
         return Source(
             commit=self._head,
-            content="" if has_templates else self._content,
-            base=earlier[0] if earlier else "",
-            checkout="" if is_committed else self._checkout,
+            content="" if has_templates(current) else content_of(current),
+            base=self._base(commits),
+            checkout="" if self._is_committed else self._checkout,
+            history=history_text(self._steps(commits)),
         )
 
+    def _base(self, commits: list[str]) -> str:
+        """Return an empty base if the content is new, so that any commit with it counts."""
+        if self._git.is_shallow or not self._is_committed or not commits:
+            return self._head
+        trees = self._git.lines("cat-file", "--batch-check", stdin="".join(f"{commit}:./\n" for commit in commits))
+        return commits[1] if trees[0] in trees[1:] else ""
+
+    def _steps(self, commits: list[str]) -> list[Step]:
+        recorded = commits[:_MOST_STEPS]
+        if len(recorded) < _MOST_STEPS:
+            before_creation = self._git.find(f"{recorded[-1]}^") if recorded else self._head
+            recorded += filter(None, [before_creation])
+
+        steps = []
+        sample: set[str] = set()
+        newer = self._versions.current
+        for commit in recorded:
+            version = self._versions.at(commit)
+            changes = self._versions.changes(version, newer)
+            steps.append(Step(commit, changes))
+            sample.update(sorted(changes)[:_MOST_CHANGES])
+            newer = version
+        return [Step(step.commit, sample.intersection(step.changes)) for step in steps]
+
     def is_at(self, source: Source) -> bool:
-        """Whether the directory has exactly this version."""
-        return source.content == self._content
+        """Templates have no content that could be compared."""
+        if source.commit == self._head and not source.checkout and self._is_committed:
+            return True
+        return source.content == content_of(self._versions.current)
+
+    def keeps(self, source: Source, before: Source) -> bool:
+        """Later commits can have changed other values."""
+        if self.is_at(source):
+            return True
+        if source.checkout or before.checkout or not self._has(source.commit) or not self._has(before.commit):
+            return False
+        version = self._versions.at(source.commit)
+        change = self._versions.changes(self._versions.at(before.commit), version)
+        return bool(change) and change.isdisjoint(self._versions.changes(version, self._versions.current))
 
     def has_seen(self, source: Source) -> Seen:
-        """Return whether a version is this one or an earlier one, also if it has been rebased or committed since."""
-        has_commit = self._is_ancestor(source.commit)
-        if has_commit and source.checkout in ("", self._checkout):
+        """It also counts if it has been committed, amended, rebased or squashed since."""
+        if not source.has_commit:
+            return self._has_seen_untracked(source)
+        commit = self._own_commit(source.commit)
+        if source.checkout in ("", self._checkout) and (self._has(commit) or self._has(self._amended(commit))):
             return Seen.YES
-        if self.is_at(source) or source.content in map(self._content_at, self._commits_after(source.base)):
+        if self.is_at(source):
             return Seen.YES
-        if has_commit:  # another checkout had uncommitted edits, which a colleague may have committed among others
-            return Seen.UNKNOWN if self._has_pulled_since(source.commit) else Seen.NO
-        is_shallow = _git(self._directory, "rev-parse", "--is-shallow-repository") != ["false"]
-        return Seen.UNKNOWN if is_shallow and not self._is_behind(source.commit) else Seen.NO
 
-    def _is_ancestor(self, commit: str) -> bool:
-        return _git(self._directory, "merge-base", "--is-ancestor", commit, self._head) is not None
+        has_changes = self._has_changes(source.steps)
+        if has_changes is not None:
+            return Seen.YES if has_changes else Seen.NO
+        if self._has_content(source):
+            return Seen.YES
+        if self._git.is_shallow and not self._has(commit) and not self._git.is_ancestor(self._head, commit):
+            return Seen.UNKNOWN
+        return Seen.NO
 
-    def _is_behind(self, commit: str) -> bool:
-        return _git(self._directory, "merge-base", "--is-ancestor", self._head, commit) is not None
+    def _has_seen_untracked(self, source: Source) -> Seen:
+        if source.checkout == self._checkout or self.is_at(source):
+            return Seen.YES
+        # The same content in an earlier commit proves nothing, since the applied version may have returned to it.
+        if not source.content or self._git.is_shallow or self._has_content(source):
+            return Seen.UNKNOWN
+        return Seen.NO
 
-    def _has_pulled_since(self, commit: str) -> bool:
-        """Whether another author than this checkout's user has changed the directory after a commit."""
-        authors = _git(self._directory, "log", "--format=%ae", f"{commit}..{self._head}", "--", ".") or []
-        return not set(authors) <= set(_git(self._directory, "config", "user.email") or ())
+    def _has(self, commit: str) -> bool:
+        return self._git.is_ancestor(commit, self._head)
 
-    def _commits_after(self, commit: str) -> list[str]:
-        if commit and not self._is_ancestor(commit):
-            return []
-        return self._commits(f"{commit}..{self._head}" if commit else self._head, _MOST_COMMITS)
+    def _own_commit(self, commit: str) -> str:
+        """For a submodule, translate a commit of the repository around it, which AWX records."""
+        for superproject in self._git.lines("rev-parse", "--show-superproject-working-tree"):
+            (top,) = self._git.lines("rev-parse", "--show-toplevel")
+            return Git(Path(superproject)).find(f"{commit}:{Path(top).relative_to(superproject)}") or commit
+        return commit
 
-    def _commits(self, revisions: str, most: int) -> list[str]:
-        """Return the commits that have changed the directory, the newest first."""
-        return _git(self._directory, "rev-list", f"--max-count={most}", revisions, "--", ".") or []
+    def _amended(self, commit: str) -> str:
+        """Return the commit that `git commit --amend` has made from this one, in this checkout."""
+        previous = ""
+        for line in reversed(self._git.lines("log", "--walk-reflogs", "--format=%H %gs", "HEAD", "--")):
+            current, _space, action = line.partition(" ")
+            if previous == commit and action.startswith("commit (amend)"):
+                commit = current
+            previous = current
+        return commit
 
-    @cached_property
-    def _files(self) -> list[str]:
-        listed = _git(self._directory, "ls-files", "--cached", "--others", "--exclude-standard") or []
-        return sorted(name for name in set(listed) if (self._directory / name).is_file())
+    def _has_changes(self, steps: list[Step]) -> Optional[bool]:
+        """Whether this history has the changes after the last common commit; `None` if no step is common."""
+        changed: set[str] = set()
+        touched: set[str] = set()  # also the values that a later step has changed back
+        for step in steps:
+            changed.symmetric_difference_update(step.changes)
+            touched.update(step.changes)
+            if self._has(step.commit):
+                common = self._versions.at(step.commit)
+                own = self._versions.changes(common, self._versions.current)
+                if own & (touched - changed):
+                    return False
+                return self._has_made(changed - own, step.commit, common)
+        return None
 
-    @cached_property
-    def _content(self) -> str:
-        blobs = _git(self._directory, "hash-object", "--", *self._files) or []
-        return _hash(*(f"{blob}\t{name}" for blob, name in zip(blobs, self._files)))
+    def _has_made(self, changes: set[str], commit: str, version: Version) -> bool:
+        """Whether the descendants of a commit have had these changes at some time."""
+        later = f"{commit}..{self._head}"
+        descendants = set(self._git.lines("rev-list", "--ancestry-path", later, "--"))
+        candidates = [other for other in self._versions.commits(later) if other in descendants]
+        missing = set(changes)
+        for other in reversed(candidates[-_MOST_COMMITS:]):
+            if missing:
+                missing -= self._versions.changes(version, self._versions.at(other))
+        return not missing
 
-    def _content_at(self, commit: str) -> str:
-        entries = [line.split(maxsplit=2)[2] for line in _git(self._directory, "ls-tree", "-r", commit) or ()]
-        return _hash(*sorted(entries, key=lambda entry: entry.partition("\t")[2]))
-
-    @property
-    def _checkout(self) -> str:
-        return _hash(socket.gethostname(), str(self._directory.resolve()))
+    def _has_content(self, source: Source) -> bool:
+        if not source.content or (source.base and not self._has(source.base)):
+            return False
+        commits = self._versions.commits(f"{source.base}..{self._head}" if source.base else self._head, _MOST_COMMITS)
+        if self._has(source.commit):
+            commits.append(source.commit)
+        return any(content_of(self._versions.at(commit)) == source.content for commit in commits)

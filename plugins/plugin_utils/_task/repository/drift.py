@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers
 from . import report
 from .foreign_rows import MISMATCH, foreign_row_lines
 from .site import DocumentSite, RunAnswer, StepFailed
-from .stale import Checkout
+from .stale import check_history
 
 _UNKNOWN = "It is unknown whether the Northbound matches the documents."
 
@@ -34,7 +34,7 @@ def find_drift(site: DocumentSite) -> RunAnswer:
         return RunAnswer([f"The Northbound matches the documents of {few(site.run.owners)}.", *ending])
 
     changed = bool(planned.changing)
-    reverts, _unknown = Checkout(site.run).reverts(planned)
+    reverts = check_history(site.run, planned).missing
     if reverts:
         ending += [revert.warning.text for revert in reverts]
     elif changed:

@@ -13,10 +13,11 @@ from pathlib import Path
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars_text
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.from_file import TASK_OPTIONS
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.parse import is_network
 
-from .checkout import head_of
+from .git import GitFailed, head_of
 
 
 @dataclass(frozen=True)
@@ -26,6 +27,8 @@ class RunSettings:
     :param owners: those of this run, in the order in which they are planned.
     :param existing: all owners that have a directory.
     :param is_partial: `ovn_owner` selects the owners.
+    :param heads: the commit of each directory that Git tracks.
+    :param git_errors: for each directory that Git refuses to read, its error.
     :param revision: the commit that AWX has checked out.
     """
 
@@ -34,7 +37,8 @@ class RunSettings:
     existing: list[str] = field(default_factory=list)
     directories: dict[str, str] = field(default_factory=dict)
     is_partial: bool = False
-    head: str = ""
+    heads: dict[str, str] = field(default_factory=dict)
+    git_errors: dict[str, str] = field(default_factory=dict)
     revision: str = ""
 
 
@@ -75,25 +79,42 @@ def document_settings(
         remedy = "create it, or check the spelling"
         raise InvalidValue(f"{top} has no directory {', '.join(missing)}", option=option, remedy=remedy)
 
+    heads = {}
+    git_errors = {}
+    for owner in owners:
+        try:
+            heads[owner] = head_of(top / owner)
+        except GitFailed as e:
+            git_errors[owner] = str(e)
     return RunSettings(
         owners=owners,
         user=user,
         existing=existing,
         directories={owner: str(top / owner) for owner in owners},
         is_partial=bool(selected),
-        head=head_of(top),
-        revision=str(job.get("awx_project_revision") or ""),
+        heads=heads,
+        git_errors=git_errors,
+        revision=_awx_revision(job),
     )
 
 
-def template_refusals(run: RunSettings) -> Iterator[str]:
-    """Return a line for each template among the documents."""
+def _awx_revision(job: Mapping[str, Any]) -> str:
+    """AWX reports the revision of the project's branch, also to a job that runs on another one."""
+    if job.get("awx_job_scm_branch") not in (None, "", job.get("awx_project_scm_branch")):
+        return ""
+    return str(job.get("awx_project_revision") or "")
+
+
+def template_refusals(run: RunSettings) -> list[str]:
+    """Return a line for each template among the documents, and how to allow them."""
+    lines = []
     for directory in run.directories.values():
         for file in sorted(Path(directory).glob("[!.]*.j2")):
-            yield (
-                f"ovn_documents_refuse_templates: {file} is a template, which can run commands on the control node; "
-                "replace it with plain YAML"
-            )
+            lines.append(f"{file} is a template, which can run commands on the control node")
+    if not lines:
+        return []
+    option = extra_vars_text(ovn_documents_refuse_templates="false")
+    return [*lines, f"If you trust everyone who can edit the documents, add this, or set it in the inventory: {option}"]
 
 
 def network_refusals(documents: Mapping[str, Any]) -> Iterator[str]:

@@ -1,104 +1,151 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Notice that a run would revert a change which its checkout does not contain."""
+"""Notice that a run would revert a change which its checkout does not contain, or a rollback."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.journal import time_of
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.ownership.source import Source
-from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import SitePlan
+from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import SitePlan, UndoneChange
 
-from .checkout import OwnerHistory, Seen
+from .checkout import OwnerDirectory, Seen, TrackedDirectory, UntrackedDirectory
+from .git import GitFailed
 from .settings import RunSettings
+from .versions import short_hash
 
 _SHORT = 12  # digits of a commit
+_SHORTEST = 7
 
 
 class Revert(NamedTuple):
-    """The last change of an owner, which the checkout lacks."""
+    """Something that a run would revert, although its documents do not ask for that."""
 
-    owner: str
     source: Source
+    warning: Diagnostic
 
     @property
-    def commit(self) -> str:
-        """The value that confirms it."""
-        return self.source.commit[:_SHORT]
+    def confirmation(self) -> str:
+        """The entry of `ovn_allow_reverts` that confirms it."""
+        return self._name[:_SHORT]
 
     def is_among(self, commits: Collection[str]) -> bool:
         """Whether a list such as `ovn_allow_reverts` has its commit, in any length that Git would print."""
-        return any(len(commit) >= 7 and self.source.commit.startswith(commit) for commit in commits)
+        return any(len(commit) >= _SHORTEST and self._name.startswith(commit) for commit in commits)
 
     @property
-    def warning(self) -> Diagnostic:
-        """The warning about it."""
-        problem = f"this checkout lacks {_change(self.source)}, so its documents revert that change"
-        remedy = "ask for these edits to be committed, and pull them" if self.source.checkout else "pull it first"
-        return Diagnostic("stale_checkout", self.owner, problem, remedy)
+    def _name(self) -> str:
+        return self.source.commit if self.source.has_commit else short_hash(self.source.change)
 
 
-class Checkout:
-    """The directories of a run."""
+@dataclass
+class HistoryCheck:
+    """How the checkout relates to the last changes of the owners that a plan changes.
 
-    def __init__(self, run: RunSettings) -> None:
-        self._head = run.head
-        self._revision = run.revision
-        self._directories = run.directories
+    :param missing: the changes that the checkout lacks.
+    :param undone: the changes that a user has rolled back, and that the documents still have.
+    :param retried: likewise for automatic rollbacks. The run tests these changes again.
+    :param unknown: the changes about which the history says nothing.
+    :param errors: why Git could not read a history.
+    """
 
-    def sources(self, owners: Collection[str]) -> dict[str, Source]:
-        """Return the version of each owner's directory, as far as it is known."""
-        if self._head:
-            return {owner: self._history(owner).source() for owner in owners}
-        return {owner: Source(self._revision) for owner in owners if self._revision}
+    missing: list[Revert] = field(default_factory=list)
+    undone: list[Revert] = field(default_factory=list)
+    retried: list[Diagnostic] = field(default_factory=list)
+    unknown: list[str] = field(default_factory=list)
+    errors: list[str] = field(default_factory=list)
 
-    def reverts(self, planned: SitePlan) -> tuple[list[Revert], list[str]]:
-        """Return the changes that a plan reverts, and the lines about those of which this is unknown."""
-        reverts = []
-        unknown = []
-        for owner, source in self._last_sources(planned):
-            seen = self._has_seen(owner, source)
-            if seen is Seen.NO:
-                reverts.append(Revert(owner, source))
-            elif seen is Seen.UNKNOWN:
-                unknown.append(f"{_change(source)} ({owner})")
-        if unknown:
-            return reverts, [f"The Git history here cannot show whether the documents contain {few(unknown)}."]
-        return reverts, []
 
-    def repetitions(self, planned: SitePlan) -> Iterator[Diagnostic]:
-        """Warn about the documents that are still those of a change which was rolled back."""
-        for owner, undone in planned.undone_sources.items():
-            if self._head and self._history(owner).is_at(undone):
-                problem = f"this run repeats the change that {undone.user} rolled back at {time_of(undone.change)}"
-                yield Diagnostic("undone_change_repeated", owner, problem, "unless that is intended, revert its commit")
+def sources_of(run: RunSettings, owners: Collection[str]) -> dict[str, Source]:
+    """Return the version of each owner's directory."""
+    sources = {}
+    for owner in owners:
+        if owner not in run.directories:
+            continue
+        try:
+            sources[owner] = _directory(run, owner).source()
+        except GitFailed:
+            sources[owner] = UntrackedDirectory(Path(run.directories[owner]), run.revision).source()
+    return sources
 
-    @property
-    def has_history(self) -> bool:
-        """Whether Git tracks the directories."""
-        return bool(self._head)
 
-    def _last_sources(self, planned: SitePlan) -> Iterator[tuple[str, Source]]:
-        for owner in planned.changing:
-            source = planned.sources.get(owner)
-            if source and planned.repositories.get(owner) in (None, planned.repository):
-                yield owner, source
+def check_history(run: RunSettings, planned: SitePlan) -> HistoryCheck:
+    """Compare the checkout with the last changes."""
+    check = HistoryCheck()
+    for owner in _own_changing(run, planned):
+        try:
+            _check_owner(check, run, planned, owner)
+        except GitFailed as e:
+            check.errors.append(str(e))
+    return check
 
-    def _has_seen(self, owner: str, source: Source) -> Seen:
-        if self._head:
-            return self._history(owner).has_seen(source)
-        return Seen.YES if source.commit == self._revision and not source.checkout else Seen.UNKNOWN
 
-    def _history(self, owner: str) -> OwnerHistory:
-        return OwnerHistory(Path(self._directories[owner]), self._head)
+def _own_changing(run: RunSettings, planned: SitePlan) -> Iterator[str]:
+    """The commits of another repository mean nothing here."""
+    for owner in planned.changing:
+        if owner in run.directories and planned.repositories.get(owner) in (None, planned.repository):
+            yield owner
+
+
+def _check_owner(check: HistoryCheck, run: RunSettings, planned: SitePlan, owner: str) -> None:
+    if owner in run.git_errors:
+        raise GitFailed(run.git_errors[owner])
+    directory = _directory(run, owner)
+    source = planned.sources.get(owner)
+    if source:
+        seen = directory.has_seen(source)
+        if seen is Seen.NO:
+            check.missing.append(Revert(source, _missing_warning(owner, source)))
+        elif seen is Seen.UNKNOWN:
+            check.unknown.append(f"{_change(source)} ({owner})")
+
+    undone = planned.undone.get(owner)
+    if not undone:
+        return
+    # If the user who has rolled a change back edits the document, that is the correction.
+    if source and undone.user != run.user:
+        is_repeated = directory.keeps(undone.source, source)
+    else:
+        is_repeated = directory.is_at(undone.source)
+    if is_repeated and undone.is_automatic:
+        check.retried.append(_repeated_warning(owner, undone))
+    elif is_repeated:
+        check.undone.append(Revert(undone.source, _repeated_warning(owner, undone)))
+
+
+def _directory(run: RunSettings, owner: str) -> OwnerDirectory:
+    path = Path(run.directories[owner])
+    if run.heads.get(owner):
+        return TrackedDirectory(path, run.heads[owner])
+    return UntrackedDirectory(path, run.revision)
+
+
+def _missing_warning(owner: str, source: Source) -> Diagnostic:
+    problem = f"this checkout lacks {_change(source)}, so its documents revert that change"
+    if source.has_commit and source.checkout:
+        return Diagnostic("stale_checkout", owner, problem, "ask for these edits to be committed, and pull them")
+    return Diagnostic("stale_checkout", owner, problem, "pull it first")
+
+
+def _repeated_warning(owner: str, undone: UndoneChange) -> Diagnostic:
+    if undone.is_automatic:
+        problem = f"this run repeats the change that was rolled back automatically at {undone.time}"
+        return Diagnostic("undone_change_repeated", owner, problem, "unless that is intended, revert its commit")
+    problem = f"this run repeats the change that {undone.user} rolled back at {undone.time}"
+    return Diagnostic("undone_change_repeated", owner, problem, "revert it in the documents too")
 
 
 def _change(source: Source) -> str:
-    version = "the uncommitted edits of commit" if source.checkout else "commit"
-    return f"{version} {source.commit[:_SHORT]}, which {source.user} applied at {time_of(source.change)}"
+    if not source.has_commit:
+        version = "the version without a known commit"
+    elif source.checkout:
+        version = f"the uncommitted edits of commit {source.commit[:_SHORT]}"
+    else:
+        version = f"commit {source.commit[:_SHORT]}"
+    return f"{version}, which {source.user} applied at {time_of(source.change)}"

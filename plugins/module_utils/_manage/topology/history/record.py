@@ -100,7 +100,7 @@ class Record:
             entry["run"] = request.run
         if request.undone:
             entry["undone"] = request.undone
-        if request.source:
+        if request.source and request.source.has_commit:
             entry["commit"] = request.source.commit
         if owner and (request.source or request.undone):
             replaced = plan.journal.source(owner)
