@@ -87,9 +87,9 @@ def _remote(
 
     addresses = named[EndKind.ADDRESS]
     address_sets = named[EndKind.ADDRESS_SET]
+    if peer_groups and (rule.denies or key == "except"):
+        raise _unknown_addresses(f"a group of {peer_groups[0].peer}", place)
     if rule.denies or rule.excepted:  # such a rule is calculated from addresses
-        if peer_groups:
-            raise _unknown_addresses(f"a group of {peer_groups[0].peer}", place)
         for name in address_sets:
             addresses += [parser.address(address, key, rule).name for address in _set_of_document(name, names, place)]
         address_sets = []
