@@ -84,6 +84,11 @@ WRONG = [
     (with_subnet(dhcp={"router": "10.3.0.9"}), "subnets.x.dhcp.router", "gateway of the subnet"),
     (with_subnet(dhcp={"bootfile_name": 'a", mtu="1'}), "subnets.x.dhcp.bootfile_name", "without quotes"),
     (with_subnet(cidr="fd00:3::/64", dhcp={"lease_time": 600}), "subnets.x.dhcp.lease_time", "only to IPv4"),
+    (
+        shop(load_balancers={"x": {"port": 80, "address": [], "to": {"group": "web"}}}),
+        "load_balancers.x.address",
+        "must not be empty",
+    ),
     (shop(peers={"shop": CRM["crm"]}), "peers.shop", "is the name of this network"),
     (shop(peers={"crm": {}}), "peers.crm.cidr", "is required"),
     (with_peer(cidr="10.1.0.0/24"), "peers.crm.cidr", "overlaps 10.1.0.0/24 of subnets.web"),
@@ -102,6 +107,11 @@ def test_mistakes(options: dict[str, Any], option: str, words: str) -> None:
         read_network(options)
     assert raised.value.option == option, raised.value.message
     assert words in raised.value.message
+
+
+def test_group_of_a_peer_with_an_exception() -> None:
+    network = read_network(with_rule(to={"group": "crm/pg"}, except_="10.20.0.5"))
+    assert network.rules["web"][0].peer_groups
 
 
 def resolved(options: dict[str, Any]) -> tuple[Any, Any]:

@@ -301,6 +301,7 @@ def read_balancer(
         versions = surroundings.outside_versions(backend_subnets, place)
     pinned = []
     if address not in ("auto", "router"):
+        expect(bool(listed(address)), f"{place}.address", "must not be empty", "write auto, router or its addresses")
         pinned = _pinned(address, versions, f"{place}.address", f"{link and link.key} and all backends")
     return Balancer(
         name=name,
