@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from ipaddress import ip_address
 from itertools import chain, product
@@ -24,7 +24,8 @@ from ansible_collections.northbound.ovn.tests.support.meaning.network import (
     Workload,
 )
 
-_HOSTS = [ip_address(host) for host in ("203.0.113.9", "192.168.7.7", "2001:db8:ffff::9", "fd77::7")]
+OUTSIDE = "outside"  # in place of the name of a workload
+HOSTS = [ip_address(host) for host in ("203.0.113.9", "192.168.7.7", "2001:db8:ffff::9", "fd77::7")]
 _FORGED = 250  # an address of each subnet that no workload has
 SAMPLE_SERVICES = [*(Service("tcp", port) for port in PORTS), Service("udp", 80), Service("icmp")]
 # One service for each set of rules that can match. The last protocol stands for all that no rule names.
@@ -34,13 +35,17 @@ ALL_SERVICES = [*PORT_SERVICES, Service("icmp"), *_OTHER_ICMP, Service("gre")]
 
 
 class Arrival(NamedTuple):
-    """A request of one workload can arrive at another. The service is the one that the client connects to."""
+    """A request can arrive at a receiver. The service is the one that the client connects to."""
 
     sender: str
     receiver: str
     source: Address
     destination: Address
     service: Service
+
+
+def name_of(end: Workload | None) -> str:
+    return end.name if end else OUTSIDE
 
 
 def sources_of(workload: Workload) -> list[Address]:
@@ -57,12 +62,12 @@ def is_fully_modeled(sender: Workload, receiver: Workload) -> bool:
 
 def all_connections(site: Site, services: list[Service]) -> Iterator[Connection]:
     """Return the connections from each address to each address, for a few services."""
-    targets = [(host, service) for host in _HOSTS for service in services]
+    targets = [(host, service) for host in HOSTS for service in services]
     for workload in site.workloads:
         targets += product([*sources_of(workload), *workload.floating.values()], services)
     for network in site.networks.values():
         targets += network.listeners
-    senders = [(None, host) for host in _HOSTS]
+    senders = [(None, host) for host in HOSTS]
     senders += [(workload, source) for workload in site.workloads for source in sources_of(workload)]
     forged = [(workload, workload.subnet.cidrs[0][_FORGED]) for workload in site.workloads]
     to_workloads = [
@@ -75,13 +80,21 @@ def all_connections(site: Site, services: list[Service]) -> Iterator[Connection]
 
 def arrivals(site: Site, services: list[Service]) -> set[Arrival]:
     """Return what can arrive between workloads, at any of their addresses."""
-    found = set()
-    for connection in all_connections(site, services):
+    connections = [one for one in all_connections(site, services) if one.sender and one.destination not in HOSTS]
+    return {arrival for arrival in _arrivals_of(site, connections) if arrival.receiver != OUTSIDE}
+
+
+def all_arrivals(site: Site, services: list[Service]) -> set[Arrival]:
+    """Return what can arrive, including from and at external hosts."""
+    return set(_arrivals_of(site, all_connections(site, services)))
+
+
+def _arrivals_of(site: Site, connections: Iterable[Connection]) -> Iterator[Arrival]:
+    for connection in connections:
         sender, source, destination, service = connection
-        if sender is None or destination in _HOSTS or not sender.may_use(source):
+        if sender and not sender.may_use(source):
             continue
         with suppress(NotStated):
             for receiver, outcome in site.outcomes(connection).items():
-                if receiver and outcome is not Outcome.CLOSED:
-                    found.add(Arrival(sender.name, receiver.name, source, destination, service))
-    return found
+                if outcome is not Outcome.CLOSED:
+                    yield Arrival(name_of(sender), name_of(receiver), source, destination, service)

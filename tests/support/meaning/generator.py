@@ -14,6 +14,7 @@ from ansible_collections.northbound.ovn.tests.support.meaning.validity import is
 PORTS = (80, 443, 8080)
 GATEWAY = "gw1"
 HYPERVISOR = "hv1"
+UPSTREAM_ROUTER = ("192.0.2.254/24", "2001:db8::1/64")
 GROUPS = ("a", "b", "c")
 STATELESS = "fast"  # its members have no other group, so that no packet has both kinds of rules
 _OUTSIDE = ("nat", "nat", "routed", "none")
@@ -82,6 +83,8 @@ class _Network:
             "peers": self.peers,
             "document": {"address_sets": self._address_sets()},
         }
+        if not is_valid(definition):  # no workload has a group
+            definition["unmatched"] = {"action": "drop"}
         for group in GROUPS:
             self._add_rules(definition, groups[group])
         self._omit_empty_groups(definition)
@@ -125,14 +128,14 @@ class _Network:
     def _uplink(self) -> Options:
         uplink = {
             "network": "public",
-            "gateway": ["192.0.2.254/24"],
+            "gateway": [UPSTREAM_ROUTER[0]],
             "addresses": [f"{self._public(30)}-{self._public(49)}"],
             "address": [self._public(0)],
             "chassis": [GATEWAY],
             "dns": [],
         }
         if self.has_ipv6:
-            uplink["gateway"].append("2001:db8::1/64")
+            uplink["gateway"].append(UPSTREAM_ROUTER[1])
             uplink["addresses"].append(f"2001:db8::{self.number}00-2001:db8::{self.number}ff")
         return uplink
 
@@ -232,6 +235,8 @@ class _Network:
             chance.choice(["internet", {"internet": True}]),
             self._address(chance.choice([4, 4, 4, 6])),
             {"addresses": [self._address(version) for version in chance.choice([[4], [4, 6]])]},
+            {"addresses": self._in_both_versions()},
+            {"address_set": [f"{self.name}_ipv{version}" for version in chance.choice([[4], [6], [4, 6]])]},
         ]
         if may_name_peers:
             ends += [{"group": f"{peer}/{chance.choice(GROUPS)}"} for peer in self.peers]
@@ -245,6 +250,10 @@ class _Network:
         public = self._public(chance.choice([0, 10, 11, 12, 20, 21])) + chance.choice(["", "/32"])
         of_peer = f"10.{3 - self.number}.0.0/16"
         return chance.choice(["10.0.0.0/8", "0.0.0.0/0", "192.0.2.0/24", "172.16.0.0/12", public, of_peer])
+
+    def _in_both_versions(self) -> list[str]:
+        of_subnet = [f"10.{self.number}.1.0/24", f"2001:db8:{self.number}:1::/64"]
+        return self.chance.choice([["0.0.0.0/0", "::/0"], ["10.0.0.0/8", f"2001:db8:{self.number}::/48"], of_subnet])
 
     def _add_rules(self, definition: Options, rules: list[Options]) -> None:
         """Fill one group. A rule that makes the definition ambiguous is replaced with another of its kind."""
@@ -267,25 +276,22 @@ class _Network:
             if rule["protocol"] != "icmp" and self._sometimes(0.7):
                 rule["ports"] = chance.sample([*PORTS, "2000-2005", "80-443"], chance.choice([1, 2]))
         key = "from" if direction == "ingress" else "to"
-        if self._sometimes(0.1):
-            rule.update(self._with_address_set(key))
-        elif self._sometimes(0.6 if action == "allow" else 0.95):
+        if self._sometimes(0.65 if action == "allow" else 0.95):
             rule[key] = [self._end(may_name_peers=action == "allow") for _ in range(chance.choice([1, 1, 2]))]
-            if self.has_ipv6 and self._sometimes(0.1 if action == "allow" else 0.3):
+            if self.has_ipv6 and self._sometimes(0.15 if action == "allow" else 0.3):
                 rule["family"] = "ipv4"
         elif self.has_ipv6 and self._sometimes(0.3):
             rule["family"] = chance.choice(["ipv4", "ipv6"])
+        if self.has_ipv6 and self._sometimes(0.05):
+            rule.update({key: {"address_set": f"{self.name}_ipv6"}, "family": "ipv6"})
         if rule.get("protocol") == "icmp" and key not in rule and self._sometimes(0.5):
             rule.update(family="ipv4", type=chance.choice([8, 8, 3]), code=chance.choice([0, 0, 1]))
         if self._sometimes(0.3):
             rule["except"] = [self._end()]
         elif key == "to" and key not in rule and self._sometimes(0.2):
             rule["except"] = [self._public(chance.choice([0, 20, 21]))]  # where listeners are
+            rule["family"] = "ipv4"
         return rule
-
-    def _with_address_set(self, key: str) -> Options:
-        family = self.chance.choice(["ipv4", "ipv6"]) if self.has_ipv6 else "ipv4"
-        return {key: {"address_set": f"{self.name}_{family}"}, "family": family}
 
     def _stateless_rule(self, direction: str) -> Options:
         rule: Options = {"direction": direction, "protocol": "udp", "stateful": False}

@@ -17,7 +17,6 @@ from ansible_collections.northbound.ovn.tests.support import ovn
 from ansible_collections.northbound.ovn.tests.support.judges.site import register_chassis
 from ansible_collections.northbound.ovn.tests.support.meaning.connections import (
     ALL_SERVICES,
-    SAMPLE_SERVICES,
     all_connections,
     arrivals,
     is_fully_modeled,
@@ -28,14 +27,16 @@ from ansible_collections.northbound.ovn.tests.support.meaning.model import (
     NotStated,
     Outcome,
     Site,
-    View,
 )
 from ansible_collections.northbound.ovn.tests.support.meaning.network import (
     Network,
     Options,
 )
+from ansible_collections.northbound.ovn.tests.support.meaning.omissions import Omissions
 from ansible_collections.northbound.ovn.tests.support.meaning.preview import judge_preview
 from ansible_collections.northbound.ovn.tests.support.meaning.reduce import reduced
+from ansible_collections.northbound.ovn.tests.support.meaning.sample import Case, sample, stated_cases
+from ansible_collections.northbound.ovn.tests.support.meaning.spellings import judge_spellings
 from ansible_collections.northbound.ovn.tests.support.meaning.verdicts import Disagreement, Verdicts
 from ansible_collections.northbound.ovn.tests.support.runner import ModuleFailed, Result, run_accepting, run_module
 
@@ -45,10 +46,11 @@ _PROVEN_SENDERS = 2
 
 
 def judge(directory: Path, release: str, definitions: list[Options], seed: int) -> Verdicts:
-    """Apply the definitions to a new site, and ask all engines."""
+    """Apply the definitions to a new site, and ask all engines. Then check other spellings and omissions."""
     with _trial(directory, release, definitions, seed) as trial:
         for engine in ENGINES:
             trial.ask(engine)
+        trial.check_slips()
         return trial.verdicts
 
 
@@ -84,7 +86,7 @@ class _Trial:
         self.verdicts = Verdicts()
         for number, name in enumerate((GATEWAY, HYPERVISOR), 1):
             register_chassis(daemons, name, number, ["public"])
-        remotes = {"remotes": daemons.nb.remotes, "sb_remotes": daemons.sb.remotes}
+        remotes = self._remotes = {"remotes": daemons.nb.remotes, "sb_remotes": daemons.sb.remotes}
         results = [run_accepting("network", {**remotes, **definition})[0] for definition in definitions]
         self._definitions, self._results = definitions, results
         pairs = zip(definitions, results, strict=True)
@@ -108,6 +110,15 @@ class _Trial:
         daemons.sb.transact(*operations)
         daemons.settle()
 
+    def check_slips(self) -> None:
+        """Check other spellings and omissions, in one of the networks."""
+        chance = random.Random(f"{self._seed} slips")
+        definition = chance.choice(self._definitions)
+        judge_spellings(self.verdicts, self._remotes, definition, chance)
+        omissions = Omissions(self.verdicts, self._remotes, self._site, definition)
+        omissions.empty_each_key(chance)
+        omissions.delete_groups()
+
     def ask(self, engine: str, only: Connection | None = None) -> None:
         """Compare one engine with the model, for a sample or for one connection of an earlier trial."""
         chance = random.Random(f"{self._seed} {engine}")
@@ -116,7 +127,8 @@ class _Trial:
             connection = only._replace(sender=only.sender and workloads[only.sender.name])
             self._compare({connection: self._site.outcome(connection)}, engine)
         elif engine in _SAMPLE_SIZES:
-            self._compare(self._sample(chance, _SAMPLE_SIZES[engine]), engine)
+            cases = sample(self._cases, chance, _SAMPLE_SIZES[engine])
+            self._compare({case.connection: case.outcome for case in cases}, engine)
         elif engine == "proof":
             self._prove(chance)
         elif engine == "warning":
@@ -125,65 +137,8 @@ class _Trial:
             judge_preview(self.verdicts, self._definitions[0], self._results[0]["addresses"], chance)
 
     @cached_property
-    def _stated(self) -> list[tuple[tuple[object, ...], Connection, Outcome]]:
-        """The connections for which the model has an outcome, each with its kind."""
-        stated = []
-        for connection in all_connections(self._site, SAMPLE_SERVICES):
-            with suppress(NotStated):
-                outcome = self._site.outcome(connection)
-                if not self._has_known_problem(connection):
-                    stated.append((self._kind_of(connection, outcome), connection, outcome))
-        return stated
-
-    def _has_known_problem(self, connection: Connection) -> bool:
-        """Whether one floating IP connects to another on the gateway chassis, which the userspace datapath drops."""
-        sender, source, destination, _service = connection
-        if self._release < "25.03" or not sender or source.version not in sender.floating:
-            return False
-        on_gateway = [workload for workload in self._site.workloads if self._homes[workload.name] == GATEWAY]
-        return any(destination in workload.floating.values() for workload in on_gateway)
-
-    def _sample(self, chance: random.Random, count: int) -> dict[Connection, Outcome]:
-        """Choose as many connections of each kind as of any other, so that rare kinds are tested too."""
-        kinds: dict[tuple[object, ...], list[tuple[Connection, Outcome]]] = {}
-        for kind, connection, outcome in self._stated:
-            kinds.setdefault(kind, []).append((connection, outcome))
-        ranked = []
-        for found in kinds.values():
-            chance.shuffle(found)
-            ranked += [(position + chance.random(), entry) for position, entry in enumerate(found[:count])]
-        return dict(entry for _rank, entry in sorted(ranked, key=lambda pair: pair[0])[:count])
-
-    def _kind_of(self, connection: Connection, outcome: Outcome) -> tuple[object, ...]:
-        """Rules decide whether a connection is closed. An open one also depends on NAT, and on the chassis."""
-        sender, source, destination, service = connection
-        networks = self._site.networks.values()
-        is_balanced = any((destination, service) in network.listeners for network in networks)
-        is_public = any(destination in network.public_addresses() for network in networks)
-        receivers = [*filter(None, self._site.outcomes(connection))]
-        is_within_network = bool(sender and receivers) and sender.network is receivers[0].network
-        if sender and not sender.may_use(source):
-            return ("forged",)
-        kind = (outcome, sender and source in sender.own.values(), is_within_network, is_balanced, is_public)
-        if outcome is Outcome.CLOSED:
-            return (*kind, bool(receivers), self._why_closed(connection))
-        if is_within_network and not is_public and not is_balanced:
-            return kind
-        ends = [end for end in (sender, *receivers[:1]) if end]
-        return (*kind, *((end.subnet.outside[source.version], source.version in end.floating) for end in ends))
-
-    def _why_closed(self, connection: Connection) -> tuple[bool, ...]:
-        """Return for each end whether its rules stop the request, whether a deny rule does, and an exception."""
-        reasons: list[bool] = []
-        for route in self._site.routes(connection)[:1]:
-            for end, is_ingress, view in (
-                (connection.sender, False, route.at_sender),
-                (route.receiver, True, route.at_receiver),
-            ):
-                reasons.append(bool(end) and self._site.passes(end, is_ingress, view) is Outcome.CLOSED)
-                reasons.append(bool(end) and self._site.is_denied(end, is_ingress, view))
-                reasons.append(bool(end) and bool(self._site.allow_rules(end, is_ingress, View(view.seen))))
-        return tuple(reasons)
+    def _cases(self) -> list[Case]:
+        return stated_cases(self._site, [name for name, chassis in self._homes.items() if chassis == GATEWAY])
 
     def _prove(self, chance: random.Random) -> None:
         """No packet at all may pass from a sender to its closed receivers, and the proof must see an open one."""

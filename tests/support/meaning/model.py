@@ -88,9 +88,16 @@ class Site:
     """Networks on one uplink."""
 
     def __init__(self, networks: Iterable[Network], release: str = "25.03") -> None:
+        self.release = release
         self._translates_replies = release < "26.03"
         self.networks = {network.name: network for network in networks}
         self.workloads = [workload for network in self.networks.values() for workload in network.workloads.values()]
+        self._named: dict[tuple[Ends, Address], bool] = {}
+        self._outcomes: dict[Connection, dict[Workload | None, Outcome]] = {}
+
+    def with_network(self, network: Network) -> Site:
+        """Return a site in which one network is added or replaced."""
+        return Site({**self.networks, network.name: network}.values(), self.release)
 
     def outcome(self, connection: Connection) -> Outcome:
         """A connection to a load balancer is only as good as its worst backend."""
@@ -98,7 +105,10 @@ class Site:
 
     def outcomes(self, connection: Connection) -> dict[Workload | None, Outcome]:
         """Return the outcome for each receiver; there is none if the packet has no route."""
-        return {route.receiver: self._filtered(connection, route) for route in self.routes(connection)}
+        if connection not in self._outcomes:
+            routes = self.routes(connection)
+            self._outcomes[connection] = {route.receiver: self._filtered(connection, route) for route in routes}
+        return self._outcomes[connection]
 
     # Routes
 
@@ -116,10 +126,6 @@ class Site:
         if sender.subnet.is_isolated:
             return []
         if sender.subnet.is_physical:
-            if any(
-                _rejects_flooded_packets(other) for other in network.workloads.values() if other.subnet is sender.subnet
-            ):
-                raise NotStated("a known problem: OVN rejects the copy of the packet that it floods to a neighbor")
             if any(self._belongs_to(other, destination) for other in self.networks.values()):
                 raise NotStated("the router of a physical subnet decides")
             return [_plain_route(None, connection)]
@@ -127,7 +133,7 @@ class Site:
             raise NotStated("the upstream router decides")
         if subnet or any(workload.stands_for(destination) for workload in network.workloads.values()):
             return self._inside(connection, network)
-        if destination in network.public_addresses():
+        if destination in network.public_addresses:
             return self._to_own_public_address(connection, sender)
         for name, peer in network.peers.items():
             listener = self.networks[name].listeners.get((destination, connection.service))
@@ -229,13 +235,13 @@ class Site:
 
     def _to_outside(self, connection: Connection, sender: Workload) -> list[Route]:
         _sender, source, destination, service = connection
-        translated = _source_on_uplink(sender, source)
+        translated = source_on_uplink(sender, source)
         if translated is None:
             return []
         for other in self.networks.values():
             if other.subnet_of(destination) or any(w.stands_for(destination) for w in other.workloads.values()):
                 raise NotStated("the upstream router decides")
-            if destination not in other.public_addresses():
+            if destination not in other.public_addresses:
                 continue
             if translated == source:  # a routed subnet uses SNAT for a peer that expects it on the link
                 theirs = other.peers.get(sender.network.name)
@@ -273,7 +279,7 @@ class Site:
         destination = connection.destination
         version = destination.version
         if is_balanced:
-            has_exit = _source_on_uplink(receiver, receiver.own[version]) is not None
+            has_exit = source_on_uplink(receiver, receiver.own[version]) is not None
             return has_exit or _is_also_public(receiver, connection)
         is_hidden = self._translates_replies and destination == receiver.own[version] and version in receiver.floating
         if is_hidden and connection.service.protocol == "icmp":
@@ -281,7 +287,7 @@ class Site:
         return not is_hidden
 
     def _belongs_to(self, network: Network, address: Address) -> bool:
-        if network.subnet_of(address) or address in network.public_addresses():
+        if network.subnet_of(address) or address in network.public_addresses:
             return True
         return any(workload.stands_for(address) for workload in network.workloads.values())
 
@@ -366,6 +372,11 @@ class Site:
 
     def names(self, network: Network, ends: Ends, address: Address) -> bool:
         """Whether the `from`, `to` or `except` of a rule contains an address."""
+        if (ends, address) not in self._named:
+            self._named[ends, address] = self._contains(network, ends, address)
+        return self._named[ends, address]
+
+    def _contains(self, network: Network, ends: Ends, address: Address) -> bool:
         workloads = list(ends.workloads)
         for peer, group in ends.of_peers:
             if peer in self.networks and any(address in cidr for cidr in network.peers[peer].cidrs):
@@ -385,7 +396,7 @@ def _plain_route(receiver: Workload | None, connection: Connection) -> Route:
     )
 
 
-def _source_on_uplink(sender: Workload, source: Address) -> Address | None:
+def source_on_uplink(sender: Workload, source: Address) -> Address | None:
     """Return the source address of a packet that leaves through the uplink; `None` if it cannot leave."""
     version = source.version
     if not sender.subnet.has(source):  # from its routes
@@ -408,12 +419,8 @@ def _is_also_public(backend: Workload, connection: Connection) -> bool:
 
 def _source_at_floating_ips(sender: Workload, source: Address) -> Address | None:
     """For the floating IPs of its own network, a routed subnet uses SNAT too."""
-    translated = _source_on_uplink(sender, source)
+    translated = source_on_uplink(sender, source)
     return sender.network.router[source.version] if translated == source else translated
-
-
-def _rejects_flooded_packets(workload: Workload) -> bool:
-    return not workload.has_port_security and bool(workload.groups) and workload.network.has_rejections
 
 
 def _has_stateless_rule(workload: Workload, service: Service) -> bool:

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import cached_property
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network, ip_address, ip_network
-from itertools import chain
 from typing import Any, NamedTuple
 
 Address = IPv4Address | IPv6Address
@@ -31,6 +31,7 @@ class Subnet:
     outside: dict[int, str]
     is_isolated: bool
     is_physical: bool
+    vlan: int | None
 
     @property
     def at_router(self) -> bool:
@@ -52,6 +53,7 @@ class Workload:
     subnet: Subnet
     groups: set[str]
     states_groups: bool
+    mac: str
     own: dict[int, Address]
     floating: dict[int, Address]
     shared: list[Address]
@@ -79,12 +81,12 @@ class Listener(NamedTuple):
     backend_port: int
 
 
-@dataclass
+@dataclass(eq=False)
 class Ends:
     """What `from`, `to` or `except` names.
 
     :param of_peers: the names of a peer and of its group.
-    :param written_versions: the IP versions of the addresses that it lists, itself or in an address set.
+    :param written: those of `cidrs` that it lists as addresses, itself or in an address set.
     """
 
     cidrs: list[Cidr] = field(default_factory=list)
@@ -92,12 +94,12 @@ class Ends:
     of_peers: list[tuple[str, str]] = field(default_factory=list)
     internet: bool = False
     has_address_set: bool = False
-    written_versions: set[int] = field(default_factory=set)
+    written: list[Cidr] = field(default_factory=list)
 
     def add_addresses(self, words: Any) -> None:
-        for cidr in _cidrs(words):
-            self.cidrs.append(cidr)
-            self.written_versions.add(cidr.version)
+        cidrs = _cidrs(words)
+        self.cidrs += cidrs
+        self.written += cidrs
 
 
 class Rule(NamedTuple):
@@ -127,8 +129,6 @@ class Network:
     def __init__(self, definition: Options, chosen: Options) -> None:
         self.name = definition["name"]
         self.is_audited = definition.get("unmatched", {}).get("action") == "allow"
-        with_action = [definition.get("unmatched", {}), *chain(*definition.get("security_groups", {}).values())]
-        self.has_rejections = any(given.get("action") == "reject" for given in with_action)
         self.router = _by_version(chosen.get("uplink", []))
         self._address_sets = {
             row["name"]: row["addresses"] for row in definition.get("document", {}).get("address_sets", [])
@@ -149,9 +149,16 @@ class Network:
     def members(self, group: str) -> list[Workload]:
         return [workload for workload in self.workloads.values() if group in workload.groups]
 
+    def backends_of(self, to: Options) -> list[Workload]:
+        backends = [self.workloads[backend] for backend in to.get("workloads", [])]
+        for group in _listed(to.get("group", [])):
+            backends += [member for member in self.members(group) if member not in backends]
+        return backends
+
     def subnet_of(self, address: Address) -> Subnet | None:
         return next((subnet for subnet in self.subnets.values() if subnet.has(address)), None)
 
+    @cached_property
     def public_addresses(self) -> set[Address]:
         addresses = {*self.router.values()}
         addresses |= {address for (address, _service), listener in self.listeners.items() if not listener.subnet}
@@ -160,7 +167,8 @@ class Network:
         return addresses
 
     def _subnet(self, name: str, given: Options) -> Subnet:
-        subnet = Subnet(name, _cidrs(given["cidr"]), {}, given.get("isolated", False), "physical" in given)
+        is_isolated = given.get("isolated", False)
+        subnet = Subnet(name, _cidrs(given["cidr"]), {}, is_isolated, "physical" in given, given.get("vlan"))
         written = given.get("outside", "nat")
         for version in (4, 6):
             way = written.get(f"ipv{version}", "nat") if isinstance(written, dict) else written
@@ -170,13 +178,14 @@ class Network:
     def _workload(self, name: str, definition: Options, chosen: Options) -> Workload:
         given = definition["workloads"][name]
         subnet = definition["subnets"][given["subnet"]]
-        _mac, *own = chosen["workloads"][name]
+        mac, *own = chosen["workloads"][name]
         return Workload(
             name=name,
             network=self,
             subnet=self.subnets[given["subnet"]],
             groups={*given.get("groups", []), *subnet.get("groups", [])},
             states_groups="groups" in given or "groups" in subnet,
+            mac=mac,
             own=_by_version(own),
             floating=_by_version(chosen.get("floating_ips", {}).get(name, [])),
             shared=[ip_address(word.partition("/")[0]) for word in given.get("port_security") or []],
@@ -193,9 +202,7 @@ class Network:
 
     def _add_load_balancer(self, name: str, given: Options, chosen: Options) -> None:
         to = given["to"]
-        backends = [self.workloads[backend] for backend in to.get("workloads", [])]
-        if "group" in to:
-            backends += [member for member in self.members(to["group"]) if member not in backends]
+        backends = self.backends_of(to)
         addresses = _by_version(chosen.get("load_balancers", {}).get(name, []))
         if given.get("address") == "router":
             addresses = self.router

@@ -14,6 +14,7 @@ from itertools import product
 from ansible_collections.northbound.ovn.tests.support.meaning.model import Site, has_service
 from ansible_collections.northbound.ovn.tests.support.meaning.network import (
     Address,
+    Cidr,
     Network,
     Options,
     Rule,
@@ -27,20 +28,22 @@ _OTHER_PORT = 9
 
 def is_valid(definition: Options) -> bool:
     """Whether a definition says all that it must say, and each rule has one meaning."""
-    network = Network(definition, _provisional_addresses(definition))
-    for workload in network.workloads.values():
-        if is_exposed(workload) and not workload.states_groups:
-            return False
+    network = provisional_network(definition)
+    workloads = network.workloads.values()
+    if any(_is_exposed(workload) and not workload.states_groups for workload in workloads):
+        return False
+    if definition["unmatched"]["action"] != "drop" and not any(workload.groups for workload in workloads):
+        return False
     for group, rules in network.rules.items():
         for rule in rules:
-            if _has_address_outside_family(rule) or _denies_one_version(network, rule):
+            if any(is_mistake(network, rule) for is_mistake in _MISTAKES_IN_RULES):
                 return False
             if not rule.denies and _is_canceled(network, group, rule):
                 return False
     return True
 
 
-def is_exposed(workload: Workload) -> bool:
+def _is_exposed(workload: Workload) -> bool:
     """Whether others can reach a workload from outside its network. Forwards and load balancers name their ports."""
     subnet = workload.subnet
     if workload.floating or subnet.is_physical:
@@ -50,33 +53,75 @@ def is_exposed(workload: Workload) -> bool:
     return any(subnet in peer.subnets for peer in workload.network.peers.values())
 
 
-def _provisional_addresses(definition: Options) -> Options:
-    """Return addresses like those that the module chooses. No random rule tells them apart from the real ones."""
+def provisional_network(definition: Options) -> Network:
+    """Read a definition with addresses like those that the module will choose. No random rule tells them apart."""
     uplink = [ip_network(gateway, strict=False) for gateway in definition["uplink"]["gateway"]]
-    chosen: Options = {"uplink": [str(cidr[1]) for cidr in uplink], "workloads": {}, "floating_ips": {}}
+    chosen: Options = {"workloads": {}, "floating_ips": {}, "load_balancers": {}}
+    chosen["uplink"] = [*definition["uplink"]["address"], *(str(cidr[2]) for cidr in uplink[1:])]
     for number, (name, given) in enumerate(definition["workloads"].items(), 10):
         cidrs = definition["subnets"][given["subnet"]]["cidr"]
         chosen["workloads"][name] = ["", *(str(ip_network(cidr)[number]) for cidr in cidrs)]
-        if "floating_ip" in given:
+        if given.get("floating_ip") == "auto":
             chosen["floating_ips"][name] = [str(uplink[0][number])]
-    return chosen
+        elif "floating_ip" in given:
+            chosen["floating_ips"][name] = [given["floating_ip"]]
+    for name, given in definition["load_balancers"].items():
+        if given.get("address", "auto") not in ("auto", "router"):
+            chosen["load_balancers"][name] = [given["address"]]
+    return Network(definition, chosen)
 
 
-def _has_address_outside_family(rule: Rule) -> bool:
-    if rule.version is None:
+def _has_address_outside_family(_network: Network, rule: Rule) -> bool:
+    written = [*rule.excepted.written, *(rule.ends.written if rule.ends else ())]
+    return rule.version is not None and any(cidr.version != rule.version for cidr in written)
+
+
+def _blocks_one_version(network: Network, rule: Rule) -> bool:
+    """Whether a rule without `family` denies or excepts addresses in one IP version, but not in the other."""
+    blocked = rule.ends if rule.denies else rule.excepted
+    if rule.version or not blocked or not blocked.written:
         return False
-    written = set(rule.excepted.written_versions)
-    if rule.ends:
-        written |= rule.ends.written_versions
-    return not written <= {rule.version}
+    for subnet in network.subnets.values():
+        if not {cidr.version for cidr in subnet.cidrs} <= {cidr.version for cidr in blocked.written}:
+            return True
+        is_listed = any(_overlap(subnet.cidrs, cidr) for cidr in blocked.written)
+        if is_listed and not all(_overlap(blocked.cidrs, cidr) for cidr in subnet.cidrs):  # no rule splits a subnet
+            return True
+    return False
 
 
-def _denies_one_version(network: Network, rule: Rule) -> bool:
-    """Whether a deny rule without `family` lists addresses, but none of an IP version that the network has."""
-    if not rule.denies or rule.version or not rule.ends or not rule.ends.written_versions:
+def _has_load_balancer_as_source(network: Network, rule: Rule) -> bool:
+    if not rule.is_ingress or not rule.ends:
         return False
-    versions = {cidr.version for subnet in network.subnets.values() for cidr in subnet.cidrs}
-    return not versions <= rule.ends.written_versions
+    frontends = {address for address, _service in network.listeners} - {*network.router.values()}
+    return any(ip_network(address) in rule.ends.written for address in frontends)
+
+
+def _has_exception_without_effect(network: Network, rule: Rule) -> bool:
+    """A deny rule must except a workload, not its public address. Only a deny rule blocks a peer's load balancer."""
+    if rule.denies:
+        public = network.public_addresses
+        if rule.is_ingress:  # the workloads behind SNAT appear under the router's address
+            public = public - {*network.router.values()}
+        return any(ip_network(address) in rule.excepted.written for address in public)
+    for peer in network.peers.values():
+        if not peer.load_balancers or rule.is_ingress:
+            continue
+        if rule.excepted.internet or any(_overlap(peer.cidrs, cidr) for cidr in rule.excepted.written):
+            return True
+    return False
+
+
+_MISTAKES_IN_RULES = (
+    _has_address_outside_family,
+    _blocks_one_version,
+    _has_load_balancer_as_source,
+    _has_exception_without_effect,
+)
+
+
+def _overlap(cidrs: list[Cidr], other: Cidr) -> bool:
+    return any(cidr.version == other.version and cidr.overlaps(other) for cidr in cidrs)
 
 
 def _is_canceled(network: Network, group: str, allowing: Rule) -> bool:
