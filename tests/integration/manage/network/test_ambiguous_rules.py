@@ -95,6 +95,14 @@ ACCEPTED = {
     "a rule for each version": network(OUT, {**DROP, "to": "10.0.0.0/8"}, guard=[{**DROP, "to": "fc00::/7"}]),
     "IPv6 is not allowed": network({**OUT, "family": "ipv4"}, {**DROP, "to": "10.0.0.0/8"}),
     "subnet without IPv6": network(OUT, {**DROP, "to": "10.3.0.0/24"}, uplink=DUAL_UPLINK),
+    "floating IP without IPv6": network(
+        {**OUT, "except": "192.0.2.20"},
+        uplink=DUAL_UPLINK,
+        workloads={
+            "job": {"subnet": "jobs", "groups": ["jobs"]},
+            "old": {"subnet": "old", "floating_ip": "192.0.2.20", "groups": []},
+        },
+    ),
     "no IPv6 path": network(OUT, {**DROP, "to": "198.51.100.0/24"}),
     "except in an IPv4 rule": network({**OUT, "to": "10.0.0.0/8", "except": "10.2.0.5"}),
     "one port remains": network(WEB, {**WEB, **DROP, "ports": 80}),

@@ -24,10 +24,11 @@ _OTHER_VERSION = {4: 6, 6: 4}
 def refuse_ambiguous_rules(network: DesiredNetwork, allocation: Allocation) -> None:
     """Raise an InvalidValue with all such rules."""
     addresses = RuleAddresses(network, allocation)
+    single_stack = _without_other_version(allocation)
     mistakes = Mistakes()
     for rule in network.all_rules():
         mistakes.attempt(_check_effect, network, addresses, rule)
-        mistakes.attempt(_check_versions, network, addresses, rule)
+        mistakes.attempt(_check_versions, network, addresses, rule, single_stack)
     try:
         mistakes.raise_if_any()
     except InvalidPolicy as e:
@@ -54,11 +55,20 @@ def _check_effect(network: DesiredNetwork, addresses: RuleAddresses, rule: Rule)
     )
 
 
-def _check_versions(network: DesiredNetwork, addresses: RuleAddresses, rule: Rule) -> None:
+def _without_other_version(allocation: Allocation) -> AddressRanges:
+    """Return the router's addresses, floating IPs and load balancer addresses that exist in only one IP version."""
+    single: list[str] = []
+    for (section, _name), addresses in allocation.addresses.items():
+        if section in ("uplink", "floating_ips", "load_balancers") and len(addresses) == 1:
+            single += addresses
+    return AddressRanges.of_texts(single)
+
+
+def _check_versions(network: DesiredNetwork, addresses: RuleAddresses, rule: Rule, single_stack: AddressRanges) -> None:
     closing = rule.remote if rule.denies else rule.excepted
     if closing is None or not closing.addresses or len(rule.record.versions) == 1:
         return
-    listed = AddressRanges.of_cidrs(closing.addresses)
+    listed = AddressRanges.of_cidrs(closing.addresses) - single_stack
     if rule.denies:
         listed -= addresses.excepted_by(rule)
     elif rule.remote and not rule.has_foreign_members:
