@@ -157,7 +157,7 @@ def test_periodic_advertisements_outlast_edits_of_translations(site: Site) -> No
     runs.undo("shop")
     assert_advertises()
     rule = {"router": "shop", "type": "dnat_and_snat", "external_ip": "192.0.2.200", "logical_ip": "10.1.0.200"}
-    run_module("nat", {"remotes": site.nb.remotes, **rule})
+    run_module("nat", {"remotes": site.nb.remotes, **rule}, warnings=True)
     assert_advertises()
 
 

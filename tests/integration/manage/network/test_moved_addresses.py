@@ -158,7 +158,8 @@ def test_floating_ip_moves_through_apply_and_undo(site: Site) -> None:
     assert learned(site) == unaffected
 
     neighbor_learns("a")
-    apply(site, {"name": "a", "state": "absent"})
+    runs.commit({"name": "a", "state": "absent"})
+    runs.apply()
     assert learned(site) == unaffected
 
 
@@ -213,6 +214,6 @@ def test_guests_reach_moved_addresses(release: str, directory: Path) -> None:
         boot(lab, lab.apply(public("b")), "b-1", [])
         neighbor = boot(lab, lab.apply(public("neighbor")), "neighbor-1", [])
         assert_reaches(neighbor, FLOATING, "a-1")
-        lab.apply(public("a"))
+        lab.apply({**public("a"), "allow_interruptions": ["a/a-1"]})
         lab.apply(public("b", floating_ip=FLOATING))
         assert_reaches(neighbor, FLOATING, "b-1")

@@ -53,8 +53,8 @@ def _predecessors(network: DesiredNetwork, stored: StoredNetwork) -> dict[str, s
     """
     old_names = earlier_names(network, stored)
     old_name_of_gateway: dict[str, str] = {}
-    for old_name, record in stored.subnets.items():
-        old_name_of_gateway.update(dict.fromkeys(record.gateway or (), old_name))
+    for stored_name, record in stored.subnets.items():
+        old_name_of_gateway.update(dict.fromkeys(record.gateway or (), stored_name))
     for name, subnet in network.subnets.items():
         for gateway in map(text_of, subnet.gateways.values()):
             old_name = old_name_of_gateway.get(gateway)
