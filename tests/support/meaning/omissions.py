@@ -112,7 +112,7 @@ class Omissions:
 
     def _check(self, definition: Options) -> Result:
         """Run the module in check mode. A user who confirms other side effects must not open anything with them."""
-        task = {**self._remotes, **definition}
+        task = {**self._remotes, **definition, "allow_interruptions": "all"}
         result = run_module("network", task, check=True, diff=False, fails=None, warnings=True)
         if _is_stopped(result) and "groups_omitted" not in warning_codes(result):
             task["accept_warnings"] = warning_codes(result)

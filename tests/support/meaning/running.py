@@ -86,7 +86,7 @@ class RunningSite:
         self._guests = guests
         self._clients = Clients(guests)
         self._chance = chance
-        self._task = {"remotes": lab.site.nb.remotes, "sb_remotes": lab.site.sb.remotes, "backup": True}
+        self._task = {"remotes": lab.site.nb.remotes, "sb_remotes": lab.site.sb.remotes, "allow_interruptions": "all"}
         self._history: list[str] = []
         self._held: dict[Client, tuple[object, ...]] = {}  # with the path of each
         self._receivers: dict[str, dict[str, Outcome]] = {}  # of each connection, at the last check
