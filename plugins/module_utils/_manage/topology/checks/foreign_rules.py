@@ -72,7 +72,7 @@ def foreign_rules(client: Client, owners: Collection[str], elsewhere: frozenset[
     columns = ("_uuid", "name", "ports", "acls", "external_ids")
     switches, groups = native_rows(client, Select("Logical_Switch", (), columns), Select("Port_Group", (), columns))
     acls: dict[str, Row] = {}
-    rules = []
+    rules: list[ForeignRule] = []
     for owner in owners:
         view = _OwnerView(client, owner, switches, groups, acls)
         for held in (*view.in_own_rows(elsewhere), *view.in_other_switches(), *view.in_other_groups()):
