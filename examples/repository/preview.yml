@@ -26,6 +26,15 @@
         ansible_connection: local
         ansible_python_interpreter: "{{ ansible_playbook_python }}"
 
+    - name: Refuse templates, as apply does
+      ansible.builtin.assert:
+        that: templates | length == 0
+        fail_msg: "Templates can run commands on the control node: {{ templates | join(', ') }}. To allow them, add: -e ovn_documents_refuse_templates=false"
+        quiet: true
+      vars:
+        templates: "{{ query('ansible.builtin.fileglob', *(directories | product(['/*.j2']) | map('join') | list)) }}"
+      when: ovn_documents_refuse_templates | default(true) | bool
+
     - name: Find the owners that change
       northbound.ovn.topology_owner_info:
         documents: "{{ documents }}"

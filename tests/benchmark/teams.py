@@ -127,8 +127,6 @@ class TeamRepository:
             "ovn_southbound": {"remotes": self._site.sb.remotes, "timeout": _TIMEOUT},
             "ovn_documents_backup_dir": str(Path(self.path, "backups")),
             "ovn_expectations": self.expectations,
-            "ovn_apply_only_own": True,
-            "ovn_protect_running": True,
             "ovn_apply_probe_uplinks": False,
             "ovn_apply_wait": "sb",
             "ovn_undo_wait": "sb",

@@ -27,7 +27,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_va
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_texts
 
-DEFAULTS = Variables(prune_limit="100%", wait="none", protect_running=False)
+DEFAULTS = Variables(prune_limit="100%", wait="none")
 
 
 class RepositoryRuns:

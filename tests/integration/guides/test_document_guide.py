@@ -212,14 +212,33 @@ def test_rollback_and_undo(repository: Repository, directory: Path, core: Path) 
     assert "shop: the change was rolled back" in failed
     assert (repository.names("Address_Set"), repository.names("Port_Group")) == (set(), {"shop_web", "other"})
     assert "note" not in str(repository.nb.rows("Logical_Switch"))
-    shown = repository.play("undo", "--check", "--diff", ovn_owner="provider")
-    assert f"by {getpass.getuser()} (Automatic rollback): changed 1 Logical_Switch" in shown
-    assert '"note"' in shown
+    assert _changed(repository.play("undo", ovn_owner="provider")) == 0
+    assert re.search(rf"already rolled back: .* by {getpass.getuser()} \(Automatic rollback\)", repository.answer)
     assert "note" not in str(repository.nb.rows("Logical_Switch"))
-    assert "--- before" not in repository.play("undo", ovn_owner="provider", ovn_undo_digest=_digest(shown))
+
+    repository.nb.ctl("pg-del", "other")
+    repository.play("apply", ovn_expectations=[], warns="provider: this run repeats the change")
+    shown = repository.play("undo", "--check", "--diff", ovn_owner="provider")
+    assert '"note"' in shown
     assert "note" in str(repository.nb.rows("Logical_Switch"))
+    assert "--- before" not in repository.play("undo", ovn_owner="provider", ovn_undo_digest=_digest(shown))
+    assert "note" not in str(repository.nb.rows("Logical_Switch"))
     trap.check(failed + shown)
     assert sorted(path.name for path in (directory / "backups").iterdir()) == ["provider", "shop"]
+
+
+def test_templates(repository: Repository) -> None:
+    """They need the inventory's consent, and then find the files of the repository."""
+    (repository.path / "data").mkdir()
+    (repository.path / "data/name.csv").write_text("listed")
+    lookups = "{{ lookup('file', 'data/name.csv') }}_{{ lookup('file', '../../data/name.csv') }}"
+    (repository.path / "documents/shop/sets.yml.j2").write_text(f"address_sets: [{{name: {lookups} }}]")
+    repository.fill()
+    assert repository.names("Address_Set") == {"listed_listed"}
+
+    repository.edit("inventory/group_vars/all.yml", "ovn_documents_refuse_templates: false", "")
+    for playbook in ("drift", "preview.yml"):
+        repository.play(playbook, fails="-e ovn_documents_refuse_templates=false")
 
 
 def test_rollback_keeps_changes_of_others(repository: Repository, nb: Ovsdb) -> None:
@@ -317,7 +336,7 @@ def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
             ]
         },
     )
-    repository.play("apply", fails="only_own refuses that shop adds the ACL")
+    repository.play("apply", fails="shop adds the ACL")
     repository.add("shop", {})
     shutil.rmtree(crm)
     nb.ctl("pg-add", "debug", "web-1", "--", "acl-add", "debug", "to-lport", "2000", "ip", "allow")

@@ -121,7 +121,7 @@ def test_only_own(site: Site) -> None:
     document = shop()
     acl = {"direction": "to-lport", "priority": 7, "match": "ip", "action": "allow"}
     document["logical_switches"].append({"name": "crm", "acls": [acl]})
-    apply(site, document, only_own=True, fails="only_own refuses")
+    apply(site, document, fails="add -e ovn_apply_only_own=false")
     assert site.nb.rows("ACL") == []
 
 

@@ -60,16 +60,18 @@ def test_module_warns_or_refuses(site: Networks) -> None:
 
 def test_apply_and_undo_say_it(runs: RepositoryRuns) -> None:
     runs.commit(shop(subnets={"main": {"cidr": "10.1.1.0/24", "gateway": "10.1.1.254"}}))
-    runs.apply("-e ovn_allow_interruptions=shop/db-1", protect_running="true", check=True)
-    answer = runs.apply(protect_running=True, allow_interruptions="shop/db-1")
+    runs.apply("-e ovn_allow_interruptions=shop/db-1", check=True)
+    answer = runs.apply(allow_interruptions="shop/db-1")
     assert "db-1 on gw1: its gateway 10.1.1.1 disappears" in str(answer.lines)
-    assert "db-1 on gw1: its gateway 10.1.1.254 disappears" in str(runs.undo("shop").lines)
+    runs.undo("shop", fails="-e ovn_allow_interruptions=shop/db-1")
+    answer = runs.undo("shop", allow_interruptions="shop/db-1")
+    assert "db-1 on gw1: its gateway 10.1.1.254 disappears" in str(answer.lines)
 
 
 def test_workload_that_starts_during_the_run(runs: RepositoryRuns, site: Networks) -> None:
     runs.commit(shop(workloads={"db-1": {"floating_ip": "auto"}}))
     runs.before_write = lambda: site.sb.ctl("lsp-bind", "stopped", "gw2")
-    assert runs.apply("stopped on gw2: it is removed", protect_running=True).lines[0] == "Nothing was changed."
+    assert runs.apply("stopped on gw2: it is removed").lines[0] == "Nothing was changed."
 
 
 def test_needed_workload_must_stay_bound(runs: RepositoryRuns, site: Networks) -> None:
@@ -130,8 +132,8 @@ def test_recipe_for_a_new_provider_range(site: Networks) -> None:
 
 def test_empty_document_removes_a_running_workload(runs: RepositoryRuns) -> None:
     runs.documents["shop"] = {}
-    runs.apply("db-1 on gw1: it is removed", protect_running=True, prune_limit="1000")
-    runs.apply(protect_running=True, prune_limit="100%")
+    runs.apply("db-1 on gw1: it is removed", prune_limit="1000")
+    runs.apply(prune_limit="100%")
 
 
 def test_stricter_link_local_addresses(site: Networks) -> None:
@@ -171,7 +173,7 @@ def test_last_workload_of_the_third_chassis(runs: RepositoryRuns, site: Networks
 def test_chassis_with_a_small_mtu_stops_no_run(runs: RepositoryRuns, site: Networks) -> None:
     site.sb.ctl("set", "Chassis", "elsewhere", 'other_config:ovn-cms-options="northbound.ovn:underlay_mtu=1400"')
     runs.commit(shop())
-    assert "its MTU drops to 1342" in str(runs.apply(protect_running=True).lines)
+    assert "its MTU drops to 1342" in str(runs.apply().lines)
     assert "the tunnels of elsewhere leave only 1342" in str(runs.warnings)
     assert runs.repeated == ["mtu_lowered"]
 

@@ -196,6 +196,28 @@ def test_undone_commit_is_forgotten(clone: Callable[..., Clone]) -> None:
     second.apply()
 
 
+def test_undo_only_goes_back(clone: Callable[..., Clone], nb: Ovsdb) -> None:
+    first = clone("first")
+    for owner in OWNERS:
+        first.commit(owner, "a", "b")
+    first.apply()
+    first.runs.before_write = lambda: run_module("topology", {**first.runs.options, "owner": "crm", "undo": True})
+    first.runs.undo(*OWNERS, fails="another run has just rolled back the change of crm")
+
+    lines = first.runs.undo(*OWNERS).lines
+    assert lines[0] == "The change of shop is rolled back."
+    assert lines[1].startswith("The last change of crm is already rolled back")
+    stamp = nb.stamp()
+    assert first.runs.undo(*OWNERS).lines[0] == "Nothing was changed."
+    assert nb.stamp() == stamp
+
+    digest = first.runs.undo("shop", check=True).artifacts["ovn_undo_digest"]
+    first.commit("shop", "a", "c")
+    first.commit("crm", "a")
+    first.apply()
+    first.runs.undo("shop", digests=digest, fails="not the reviewed one")
+
+
 def test_undone_change_needs_a_confirmation(clone: Callable[..., Clone]) -> None:
     first = clone("first")
     commit = first.commit("shop", "a", "b")
@@ -220,6 +242,9 @@ def test_automatic_rollback_can_be_retried(clone: Callable[..., Clone], monkeypa
     with monkeypatch.context() as patch:
         patch.setattr(SiteChange, "_wait_for_effect", Mock(side_effect=Timeout("ovn-northd is down")))
         first.apply("shop: the change was rolled back")
+    answer = first.runs.undo("shop")
+    assert not answer.changed
+    assert "already rolled back" in str(answer.lines)
     assert first.apply().changed
     assert "undone_change_repeated" in first.runs.repeated
 
@@ -380,7 +405,7 @@ def test_removed_network(clone: Callable[..., Clone], nb: Ovsdb) -> None:
 
     first.commit("shop", "b")
     first.apply()
-    run_module("network", {"remotes": nb.remotes, "name": "shop", "state": "absent"}, warnings=True)
+    run_module("network", {"remotes": nb.remotes, "name": "shop", "state": "absent", "repository": ""}, warnings=True)
     second.apply()
 
 

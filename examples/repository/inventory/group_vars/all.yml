@@ -1,8 +1,5 @@
 ---
 ovn_documents_repository: networks # tells its networks from those of other repositories
-ovn_apply_only_own: true # no document changes the network of another team
-ovn_apply_refuse_stale: true # an outdated checkout does not revert the work of a colleague
-ovn_protect_running: true # a change that interrupts a running workload needs a confirmation
 
 ovn_expectations:
   - name: the website is public

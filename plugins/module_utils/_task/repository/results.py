@@ -189,6 +189,7 @@ class LastChange(NamedTuple):
     """The journal's entry for an owner's last change.
 
     :param together: the owners whose last change is from the same run, including this one.
+    :param is_rollback: there is nothing left to undo.
     """
 
     owner: str
@@ -198,6 +199,7 @@ class LastChange(NamedTuple):
     commit: str
     counts: Counts
     together: list[str]
+    is_rollback: bool
 
 
 class BackupSearch(NamedTuple):

@@ -159,8 +159,11 @@ def find_backups(task: RepositoryTask) -> BackupSearch:
                 commit=entry.get("commit", ""),
                 counts=entry.get("counts", {}),
                 together=together or [owner],
+                is_rollback=journal.is_rolled_back(owner),
             )
             search.changes.append(change)
+            if change.is_rollback:
+                continue
         try:
             last_change(journal, owner, task.backups(owner))
         except NotFound as e:

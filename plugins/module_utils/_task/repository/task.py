@@ -22,7 +22,7 @@ from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 
 from ..._base.acceptance import Acceptance
 from ..._base.diagnostic import Diagnostic
-from ..._base.errors import InvalidValue, TaskError
+from ..._base.errors import Conflict, InvalidValue, TaskError
 from ..._base.ovsdb.client import Client
 from ..._base.time_limit import limit_work
 from ..._manage.effects.mac_bindings import delete_stale_bindings
@@ -74,6 +74,8 @@ class RepositoryTask:
         """Return the valid documents of the owners, or with `undo`, their backups."""
         params = self.params
         if params["undo"]:
+            if rolled_back := list(filter(self.journal.is_rolled_back, params["owners"])):
+                raise Conflict(f"another run has just rolled back the change of {', '.join(rolled_back)}")
             latest = {owner: last_change(self.journal, owner, self.backups(owner)) for owner in params["owners"]}
             return self.restoring(latest, params["only_own"])
 

@@ -68,16 +68,14 @@ class Git:
 
 
 def head_of(directory: Path) -> str:
-    """Return the commit of an owner's directory, which can be a submodule; empty if Git does not track it."""
+    """Return the commit of an owner's directory, which can be a submodule; empty if Git ignores its files."""
     git = Git(directory)
     if not any((parent / ".git").exists() for parent in (git.directory, *git.directory.parents)):
         return ""
     try:
-        is_root = not git.lines("rev-parse", "--show-prefix")
+        files = git.lines("ls-files", "-z", "--cached", "--others", "--exclude-standard")
     except GitFailed as e:
         if _NO_REPOSITORY in str(e):
             return ""
         raise
-    if is_root or git.lines("ls-files", "-z", "--", ".."):  # a new owner is not tracked yet, but its neighbors are
-        return git.find("HEAD")
-    return ""
+    return git.find("HEAD") if files else ""

@@ -6,13 +6,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars_text
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.diff import (
+    digest as digest_of_rows,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history.interruption import (
     interruption_lines,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import LastChange
-from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import arranged
+from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.answers import arranged, playbook_command
 
 from . import report
 from .interruptions import check_interruptions
@@ -24,8 +28,29 @@ def undo(site: DocumentSite, changes: Sequence[LastChange]) -> RunAnswer:
 
     :param changes: each owner's last change, unless the journal has forgotten it.
     """
+    rollbacks = [change for change in changes if change.is_rollback]
+    finished = {change.owner for change in rollbacks}
+    owners = [owner for owner in site.run.owners if owner not in finished]
+    notes = [_rollback_line(change) for change in rollbacks]
+    if owners:
+        remaining = [change for change in changes if not change.is_rollback]
+        history = [*notes, *_history_lines(owners, remaining)]
+        return _roll_back(replace(site, run=replace(site.run, owners=owners)), remaining, history)
+
+    lines = arranged("Nothing was changed.", notes, ["To go back further, revert the commits, and run apply."])
+    if not site.variables.check:
+        return RunAnswer(lines)
+    # Without a digest, the next job of a workflow would roll back a later change.
+    return RunAnswer(lines, artifacts={"ovn_undo_digest": digest_of_rows(site.run.owners[0], [])})
+
+
+def _rollback_line(change: LastChange) -> str:
+    comment = f" ({change.comment})" if change.comment else ""
+    return f"The last change of {change.owner} is already rolled back: {change.time} by {change.user}{comment}"
+
+
+def _roll_back(site: DocumentSite, changes: Sequence[LastChange], history: list[str]) -> RunAnswer:
     variables = site.variables
-    history = list(_history_lines(site.run.owners, changes))
     options = {**site.change_options(), "undo": True}
     try:
         if any(not set(site.run.owners) <= set(change.together) for change in changes):
@@ -52,11 +77,11 @@ def undo(site: DocumentSite, changes: Sequence[LastChange]) -> RunAnswer:
         return report.not_written(e, f"To see the last change, run: {report.undo_review_command(site.run.owners)}")
     if outcome.error:
         verdict = "The rollback is in the Northbound, but not confirmed to be in effect."
-        next_step = "Do not run this playbook again: a second run would restore the change."
+        next_step = f"To find the cause, run: {playbook_command('health')}"
         return RunAnswer([verdict, outcome.error, next_step], report.FAILED, changed)
 
     ending += report.unresponsive_lines(outcome)
-    ending.append("Revert it in your task or document too, or applying that again repeats the change.")
+    ending.append("Revert it in your task or document too.")
     return RunAnswer(arranged(f"The change of {owners} is rolled back.", details, ending), changed=changed)
 
 

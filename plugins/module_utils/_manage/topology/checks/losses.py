@@ -37,11 +37,10 @@ def check_losses(
                 remedy="restore the rest of the document, or write [] for no rows",
             )
     if exact and is_most:
-        remedy = f"if this is intended, set prune_limit to {len(rows)}"
         raise InvalidValue(
             f"needed to remove most rows of an owner, here {len(rows)} of {owned}: {_named(rows)}",
             option="prune_limit",
-            remedy=remedy,
+            remedy=_to_confirm(rows),
         )
     if limit is not None:
         _check_limit(rows, owned, limit)
@@ -53,7 +52,13 @@ def _check_limit(rows: list[PrunedRow], owned: int, limit: str) -> None:
         raise InvalidValue(
             f"{limit} of {owned} rows allows removing {most}, but {len(rows)} would be removed: {_named(rows)}",
             option="prune_limit",
+            remedy=_to_confirm(rows),
         )
+
+
+def _to_confirm(rows: list[PrunedRow]) -> str:
+    count = len(rows)
+    return f"if this is intended, set prune_limit to {count}, or for a playbook add -e ovn_apply_prune_limit={count}"
 
 
 def _named(rows: list[PrunedRow]) -> str:
