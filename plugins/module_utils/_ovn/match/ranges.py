@@ -16,7 +16,7 @@ def compared(relation: str, given: Iterable[tuple[int, int]], whole: int) -> Ran
     :param given: the ranges to compare with: `==` needs to be true for one of them, `!=` for all. Other relations take
         a single number.
     """
-    ranges = _merged(given)
+    ranges = merged(given)
     if relation == "==":
         return ranges
     if relation == "!=":
@@ -53,14 +53,15 @@ def fixed(ranges: Ranges, whole: int) -> int:
     return mask
 
 
-def _merged(given: Iterable[tuple[int, int]]) -> Ranges:
-    merged: list[tuple[int, int]] = []
+def merged(given: Iterable[tuple[int, int]]) -> Ranges:
+    """Return ranges in any order as a set."""
+    ranges: list[tuple[int, int]] = []
     for lowest, highest in sorted(given):
-        if merged and lowest <= merged[-1][1] + 1:
-            merged[-1] = merged[-1][0], max(merged[-1][1], highest)
+        if ranges and lowest <= ranges[-1][1] + 1:
+            ranges[-1] = ranges[-1][0], max(ranges[-1][1], highest)
         else:
-            merged.append((lowest, highest))
-    return tuple(merged)
+            ranges.append((lowest, highest))
+    return tuple(ranges)
 
 
 def _others(ranges: Ranges, whole: int) -> Ranges:

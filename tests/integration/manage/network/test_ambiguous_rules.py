@@ -183,6 +183,16 @@ def test_spelling_and_order_change_nothing(site: Networks) -> None:
     assert not apply(site, network(*respelled))["changed"]
 
 
+@pytest.mark.parametrize("action", ["allow", "drop"])
+def test_other_ranges_change_nothing(site: Networks, action: str) -> None:
+    rule = {**WEB, "action": action, "ports": [80, 81, "90-95"], "to": ["10.2.0.0/25", "10.2.0.128/25"]}
+    apply(site, network(rule))
+    for same in ({"ports": ["80-81", "90-93", "92-95"]}, {"to": ["10.2.0.0/24", "10.2.0.9"]}, {"family": "ipv4"}):
+        assert not apply(site, network({**rule, **same}))["changed"]
+    for other in ({"ports": ["80-82", "90-95"]}, {"to": "10.2.0.0/23"}):
+        assert apply(site, network({**rule, **other}))["changed"]
+
+
 def rewrite(site: Networks, stored: str, **columns: Any) -> None:
     (result,) = site.nb.transact({"op": "update", "table": "ACL", "where": [["match", "==", stored]], "row": columns})
     assert result["count"] == 1

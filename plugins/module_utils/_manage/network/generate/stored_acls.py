@@ -10,8 +10,11 @@ from collections.abc import Hashable, Iterable, Mapping
 from functools import cached_property
 from typing import Any
 
+from ...._base.address_ranges import AddressRanges
+from ...._base.addresses import version_of_text
 from ...._ovn import marks
 from ...._ovn.match.normal_form import ends_in_comment, normal_form
+from ...._ovn.match.ranges import merged
 from ...._ovn.name_ranges import names_in_range
 from ...._ovn.network.rule_marks import mark_of, marked_rule
 from ...._ovn.network.rule_records import EndKind, RuleEnd, RuleRecord
@@ -30,13 +33,15 @@ class StoredAcls:
         self._ids: dict[RuleRecord, dict[str, str]] = {}
         for acl in {mark_of(acl): acl for acl in self._acls}.values():
             if rule := marked_rule(acl):
-                self._ids[_without_ranges(rule)] = _ids_of_rule(acl)
+                self._ids[_meaning(rule)] = _ids_of_rule(acl)
 
     def choose(self, acls: Iterable[Row]) -> list[Row]:
         """Return one ACL for each match of a port group, with the stored spelling of its match and its mark."""
         alike: dict[tuple[str, int, str], list[Row]] = {}
-        for acl in map(self._with_stored_mark, acls):
-            match = self._stored_match(acl["match"])
+        marked = [self._with_stored_mark(acl) for acl in acls]
+        wanted = {acl["match"] for acl in marked}
+        for acl in marked:
+            match = self._stored_match(acl["match"], wanted)
             alike.setdefault((acl["direction"], acl["priority"], match), []).append({**acl, "match": match})
         chosen = []
         for rivals in alike.values():
@@ -45,18 +50,22 @@ class StoredAcls:
             chosen.append(rivals[0])
         return chosen
 
-    def _stored_match(self, match: str) -> str:
+    def _stored_match(self, match: str, wanted: set[str]) -> str:
         spellings = self._matches.get(_first_term(match), set())
         if match in spellings:
             return match
-        for stored in sorted(spellings):
-            if normal_form(stored) == normal_form(match) and not ends_in_comment(stored):
+        usable = [stored for stored in sorted(spellings) if not ends_in_comment(stored)]
+        for stored in usable:
+            if normal_form(stored) == normal_form(match):
+                return stored
+        for stored in usable:
+            if stored not in wanted and _have_same_packets(stored, match):
                 return stored
         return match
 
     def _with_stored_mark(self, acl: Row) -> Row:
         rule = marked_rule(acl)
-        ids = self._ids.get(_without_ranges(rule)) if rule else None
+        ids = self._ids.get(_meaning(rule)) if rule else None
         return {**acl, "external_ids": dict(ids)} if ids else acl
 
     def _rank(self, acl: Row) -> tuple[bool, bool, str]:
@@ -66,6 +75,13 @@ class StoredAcls:
     @cached_property
     def _signatures(self) -> set[Hashable]:
         return set(map(_signature, self._acls))
+
+
+def _have_same_packets(one: str, other: str) -> bool:
+    """Whether two matches only divide the same ports and addresses into other ranges."""
+    from ...._ovn.match.implication import implies
+
+    return implies(one, other) and implies(other, one)
 
 
 def _first_term(match: str) -> str:
@@ -82,18 +98,34 @@ def _signature(acl: Mapping[str, Any]) -> Hashable:
     return acl["match"], *settings, *_ids_of_rule(acl).items()
 
 
-def _without_ranges(rule: RuleRecord) -> RuleRecord:
+def _meaning(rule: RuleRecord) -> RuleRecord:
+    """Return the form in which rules are equal if they only divide their ports, addresses or workloads differently."""
+    has_only_addresses = bool(rule.ends) and all(end.kind is EndKind.ADDRESS for end in rule.ends)
     try:
-        return rule._replace(ends=_single_workloads(rule.ends), excepted=_single_workloads(rule.excepted))
+        return rule._replace(
+            ports=merged(rule.ports),
+            ends=_plain_ends(rule.ends),
+            excepted=_plain_ends(rule.excepted),
+            family=0 if has_only_addresses and rule.family == _only_version(rule.ends) else rule.family,
+        )
     except InvalidPolicy:  # a mark that was edited by hand
         return rule
 
 
-def _single_workloads(ends: Iterable[RuleEnd]) -> frozenset[RuleEnd]:
-    single: set[RuleEnd] = set()
+def _only_version(addresses: Iterable[RuleEnd]) -> int:
+    versions = {version_of_text(end.name) for end in addresses}
+    return versions.pop() if len(versions) == 1 else 0
+
+
+def _plain_ends(ends: Iterable[RuleEnd]) -> frozenset[RuleEnd]:
+    plain: set[RuleEnd] = set()
+    addresses = []
     for end in ends:
         if end.kind is EndKind.WORKLOAD:
-            single.update(RuleEnd(end.kind, name) for name in names_in_range(end.name, ""))
+            plain.update(RuleEnd(end.kind, name) for name in names_in_range(end.name, ""))
+        elif end.kind is EndKind.ADDRESS:
+            addresses.append(end.name)
         else:
-            single.add(end)
-    return frozenset(single)
+            plain.add(end)
+    plain.update(RuleEnd(EndKind.ADDRESS, cidr) for cidr in AddressRanges.of_texts(addresses).cidrs())
+    return frozenset(plain)
