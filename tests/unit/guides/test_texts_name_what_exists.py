@@ -18,6 +18,7 @@ import ansible
 import jinja2
 import pytest
 import yaml
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.network.definition.keys import Section
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.thresholds import Thresholds
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task import plan
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
@@ -207,6 +208,8 @@ def test_words_in_guides() -> None:
     known |= NEW_VARIABLES
     known |= set(re.findall(r'"(\w+): ', (ROOT / "pyproject.toml").read_text()))  # the markers of tests
     known |= set(Thresholds._fields)  # the keys of ovn_health_limits
+    for section in Section.__subclasses__():  # the keys of a network definition
+        known |= set(section.by_name)
     unknown = _unknown(r"`([a-z]+(?:_[a-z0-9]+)+)(?:`|: )", known, *MARKDOWN)
     assert not unknown
 

@@ -38,7 +38,8 @@ def test_declared_effects_are_reported(site: Networks, section: str) -> None:
 
     def interruptions(definition) -> set[str]:
         site.nb.transact({"op": "update", "table": "Logical_Switch_Port", "where": [], "row": {"up": True}})
-        result = run_module("network", {**site.remotes, **definition, "prune_limit": "100%"}, warnings=True)
+        task = {**site.remotes, **definition, "prune_limit": "100%", "protect_running": False}
+        result = run_module("network", task, warnings=True)
         return {entry["code"] for entry in result["interruptions"]}
 
     observed: dict[str, set[str]] = {key: set() for key in SECTIONS[section].by_name}

@@ -13,6 +13,7 @@ from ...._base.diagnostic import Diagnostic
 from ...._base.errors import InvalidValue, NotFound
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
+from ...._ovn.marks import HASHES
 from ...._ovn.tables.check_gaps import check_gaps
 from ...._ovn.tables.columns import JOURNAL_KEY, OWNER_KEY
 from ...._ovn.tables.declare import Column, Ref
@@ -21,7 +22,6 @@ from ...rows.names import names_of
 from ...rows.other_owners import is_made_by_program, is_marked
 from ...rows.stored import canonical_or_raw, columns_of
 from ..document.kinds import BY_TABLE, DYNAMIC_ADDRESSES, ROOTS, UUID, Branch, Kind
-from ..ownership import hashes
 
 Document = dict[str, Any]
 Values = dict[str, Any]  # a row's native values by column
@@ -154,8 +154,8 @@ class Export:
 
         The export of one owner does not read the ports of all others.
         """
-        if table == hashes.TABLE:
-            return [hashes.OTHER_ROWS]
+        if table == "Copp":  # without the rows that hold the owners' hashes
+            return [(("external_ids", "excludes", ["map", [[HASHES, "true"]]]),)]
         if self._owner is None or table != _PORTS or len(self._also) > MANY_UUIDS:
             return [()]
         return [

@@ -20,8 +20,7 @@ from ...._ovn.marks import HASHES
 from ...rows.operations import Operation, delete, mutate
 
 COLLECTION_VERSION = "1.0.0"
-TABLE = "Copp"
-OTHER_ROWS = (("external_ids", "excludes", ["map", [[HASHES, "true"]]]),)  # selects the real rows of that table
+_TABLE = "Copp"
 _RELEASES = "releases"
 _HASH_BYTES = 5
 _KEY_DIGITS = 3
@@ -68,22 +67,22 @@ class HashRow(NamedTuple):
     def operations(self, hashes: Optional[Hashes]) -> list[Operation]:
         """Return the operations that store other hashes, or none. The journal guards against concurrent changes."""
         if hashes is None:
-            return [delete(TABLE, self.uuid)] if self.uuid else []
+            return [delete(_TABLE, self.uuid)] if self.uuid else []
         if self.hashes is None:
             row = {"name": self.name, "external_ids": ["map", [list(pair) for pair in hashes.keys.items()]]}
-            return [{"op": "insert", "table": TABLE, "row": row}]
+            return [{"op": "insert", "table": _TABLE, "row": row}]
 
         changes: dict[str, Optional[str]] = dict.fromkeys(self.hashes.keys.keys() - hashes.keys.keys())
         changes.update(sorted(hashes.keys.items() - self.hashes.keys.items()))
         if not changes:
             return []
-        return [mutate(TABLE, self.uuid, *map_mutations("external_ids", self.hashes.keys, changes))]
+        return [mutate(_TABLE, self.uuid, *map_mutations("external_ids", self.hashes.keys, changes))]
 
 
 def read_hash_row(client: Client, owner: str) -> HashRow:
     """Return the row with an owner's hashes."""
     name = f"{HASHES}:{owner}"
-    (wires,) = client.select(Select(TABLE, (("name", "==", name),), ("_uuid", "external_ids")))
+    (wires,) = client.select(Select(_TABLE, (("name", "==", name),), ("_uuid", "external_ids")))
     if not wires:
         return HashRow(name)
     return HashRow(name, wires[0]["_uuid"][1], Hashes(dict(wires[0]["external_ids"][1])))
