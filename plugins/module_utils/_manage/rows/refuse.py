@@ -12,7 +12,6 @@ from ..._base.ovsdb.schema import Schema, SchemaColumn
 from ..._base.text import few
 from ..._ovn.tables.declare import Entity, Parent
 from ..._ovn.tables.releases import SEVERAL_SINCE
-from .clashes import clashes
 from .current import Current
 from .desired import Desired
 from .names import name_of, naming
@@ -30,10 +29,17 @@ def refuse_unusable(client: Client, desired: Desired, current: Current) -> None:
     """
     if not current.row:
         _refuse_second(client, desired, current)
+    if not current.row or not desired.is_in(current.row.values):
+        _refuse_taken_name(client, desired, current)
+    current.warnings += missing_variables(client, [("", desired)])
+
+
+def _refuse_taken_name(client: Client, desired: Desired, current: Current) -> None:
+    from .clashes import clashes
+
     problems, current.name_guards = clashes(client, [(str(desired), desired, current.row)])
     for path, message in problems:
         raise Conflict(f"{path}: {message}", table=desired.entity.table, object=path)
-    current.warnings += missing_variables(client, [("", desired)])
 
 
 def refuse_to_remove(client: Client, desired: Desired, current: Current) -> None:

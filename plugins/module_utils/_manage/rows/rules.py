@@ -27,8 +27,8 @@ def problems_and_warnings(
     """
     if client.database != "OVN_Northbound":
         return [], []
-    if not operations and set(tables) == {"Logical_Switch_Port"}:
-        return [], []  # no rule concerns an unchanged port
+    if not operations and set(tables) <= {"Logical_Switch", "Logical_Switch_Port"}:
+        return [], []  # no rule concerns an unchanged switch or port
     from .repeated_routes import repeated_routes
 
     changes = Changes(client.schema, operations)
