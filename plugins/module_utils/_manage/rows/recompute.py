@@ -19,9 +19,8 @@ from .operations import mutate
 
 _BALANCERS = "Load_Balancer"
 _GROUPS = "Load_Balancer_Group"
-_KEY_OF_NORTHD = (
-    "max_tunid"  # in the options of NB_Global; if it is missing, ovn-northd recomputes, and writes it again
-)
+# A key in the options of NB_Global. If it is missing, ovn-northd recomputes, and writes it again.
+_KEY_OF_NORTHD = "max_tunid"
 
 
 def recompute_operations(client: Client, operations: list[Operation]) -> list[Operation]:

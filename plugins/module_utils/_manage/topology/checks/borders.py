@@ -72,8 +72,9 @@ def _program_of(node: Node) -> Optional[str]:
     """Return the program that manages an existing row without an owner."""
     if node.row is None or _mark_of(node) or node.kind.entity.permanent:
         return None
-    for key, (prefix, program) in product(node.row.values.get("external_ids", {}), _PROGRAMS.items()):
-        if key.startswith(prefix):
+    keys = node.row.values.get("external_ids", {})
+    for prefix, program in _PROGRAMS.items():
+        if any(key.startswith(prefix) for key in keys):
             return program
     return None
 
