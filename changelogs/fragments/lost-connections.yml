@@ -10,6 +10,7 @@ bugfixes:
   - >-
     Modules and playbooks reconnect until their timeout if a database connection breaks during a read or a wait, as in a restart or a leader election. A
     single remote that refuses the first connection still fails immediately.
+  - trace_info, path_info and reachability - a broken Southbound connection no longer fails ``ovn-trace``, or is reported as a crash that the packet caused.
   - A task continues with the new leader of a cluster if the old one hangs.
   - A task no longer fails if the server is still starting, or if planning takes longer than the server's inactivity probe.
   - The error for a full database disk includes a remedy.

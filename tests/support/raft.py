@@ -106,6 +106,17 @@ class Cluster:
         wait_for(found, "a leader is elected")
         return leaders[0]
 
+    def replace_leader(self) -> None:
+        """Restart the leader, which hands over to another member as it exits. Do not wait for the new one."""
+        for member in self.members:
+            wait_for(lambda m=member: self._status(m)["connected"], f"{member.remote} is in the cluster")
+        leader = self.leader()
+        with Rpc(leader.socket.with_suffix(".ctl")) as control:
+            control.call("exit")
+        wait_for(lambda: not leader.daemon.is_running, "the leader has ended")
+        leader.daemon.stop()
+        leader.daemon.start()
+
     def rows(self, table: str) -> list[Row]:
         """Return the rows of a table from the leader."""
         with Rpc(self.leader().socket) as rpc:

@@ -25,6 +25,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_va
     variables_of,
 )
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
+from ansible_collections.northbound.ovn.tests.support.raft import Cluster
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_texts
 
 DEFAULTS = Variables(prune_limit="100%", wait="none")
@@ -33,7 +34,7 @@ DEFAULTS = Variables(prune_limit="100%", wait="none")
 class RepositoryRuns:
     """A repository, and the central host of its runs. `warnings` has those of the last run."""
 
-    def __init__(self, nb: Ovsdb, sb: Ovsdb, directory: Path) -> None:
+    def __init__(self, nb: Ovsdb | Cluster, sb: Ovsdb, directory: Path) -> None:
         self.documents: dict[str, Any] = {}
         self.backups = directory / "backups"
         self.options: dict[str, Any] = {

@@ -12,6 +12,7 @@ from typing import Optional
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.connection import Tls
 from ..._base.ovsdb.members import Poll
+from ..._base.ovsdb.remotes import Server
 from ..._base.program.run import Run
 from ..._base.program.shell import Shell
 from ..._base.text import few
@@ -40,7 +41,7 @@ def readable(
         if not member.has_quorum:
             without_quorum[name] = str(member.server)
             folder = stack.enter_context(closing(Shell(run, "ovn-view"))).folder
-            view = stack.enter_context(CorrectingProxy(member.server, folder, None, deadlines[name]))
+            view = stack.enter_context(_view_of(member.server, folder, deadlines[name]))
             chosen[name] = [view.remote]
         elif member.is_leader or not leader_only:
             chosen[name] = polls[name].responding()
@@ -48,6 +49,10 @@ def readable(
     if without_quorum:
         return chosen, [_no_quorum(without_quorum, remotes)]
     return chosen, []
+
+
+def _view_of(server: Server, folder: str, deadline: float) -> CorrectingProxy:
+    return CorrectingProxy(lambda: server, folder, None, deadline)
 
 
 def _no_quorum(members: Mapping[str, str], remotes: Remotes) -> Fault:

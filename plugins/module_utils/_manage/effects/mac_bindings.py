@@ -55,7 +55,7 @@ def delete_stale_bindings(
             stale = _stale_bindings(northbound, southbound, moves)
         if stale:
             with closing(southbound()) as client:
-                client.transact([_deletion(binding) for binding in stale])
+                client.transact_with_retry([_deletion(binding) for binding in stale])
         if has_waited:
             _wait_for_chassis(northbound, southbound)
     except TaskError as e:

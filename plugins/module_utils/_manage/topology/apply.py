@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -21,7 +21,7 @@ from ..rows.operations import Operation
 from .checks.addresses import address_warnings
 from .checks.ignored_values import document_advice
 from .document.diff import RowChange, Tree, diff
-from .document.nodes import Node
+from .document.nodes import Node, walk
 from .history.record import Record
 from .ownership.journal import Journal
 from .ownership.options import Ownership
@@ -116,7 +116,7 @@ def apply_source(
     record.finish(newest.changed)
     plans = [done.lost or done.last for done in transactions]
     effects = dict.fromkeys(chain.from_iterable(plan.effects for plan in plans))
-    current = transactions[-1].last.current
+    current = plans[-1].current
     warnings = [*effects, *current.warnings, *record.reviewed.warnings]
     for plan in plans:
         if plan.moves and southbound:
@@ -263,15 +263,30 @@ def _written_rows(transactions: list[Done[TreePlan]]) -> dict[str, set[str]]:
     """
     uuids: dict[str, set[str]] = {}
     for done in transactions:
-        results = (done.results or [])[len(done.last.guards) :]
-        for operation, result in zip(done.last.operations, results):
+        for table, uuid in _inserted_rows(done):
+            uuids.setdefault(table, set()).add(uuid)
+        if not done.changed:
+            continue
+        for operation in (done.lost or done.last).operations:
             table = operation["table"]
-            if operation["op"] == "insert":
-                uuids.setdefault(table, set()).add(result["uuid"][1])
-            elif operation["where"] and (table != "Logical_Router" or _mutates_ports_or_options(operation)):
+            if operation.get("where") and (table != "Logical_Router" or _mutates_ports_or_options(operation)):
                 _column, _function, reference = operation["where"][0]  # a plan selects each row by its uuid
                 uuids.setdefault(table, set()).add(reference[1])
     return uuids
+
+
+def _inserted_rows(done: Done[TreePlan]) -> Iterator[tuple[str, str]]:
+    """Yield the table and uuid of each new row. If the reply was lost, the next plan has found them."""
+    if done.lost:
+        new = {(node.kind, node.path) for node in walk(done.lost.nodes) if id(node) in done.lost.symbols}
+        for node in walk(done.last.nodes):
+            if node.row and (node.kind, node.path) in new:
+                yield node.kind.entity.table, node.row.uuid
+        return
+    results = (done.results or [])[len(done.last.guards) :]
+    for operation, result in zip(done.last.operations, results):
+        if operation["op"] == "insert":
+            yield operation["table"], result["uuid"][1]
 
 
 def _mutates_ports_or_options(operation: Operation) -> bool:

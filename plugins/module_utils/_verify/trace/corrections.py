@@ -129,7 +129,7 @@ class CorrectedTracers:
         with ExitStack() as stack:
             folder = stack.enter_context(closing(self._program.shell())).folder
             proxy = CorrectingProxy(
-                self._southbound.server(),
+                self._southbound.server,
                 folder,
                 lambda tables: self._correct(tables, chassis),
                 self._program.deadline,

@@ -10,10 +10,11 @@ import re
 import shutil
 import socket
 import time
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Optional
 
-from ..._base.errors import ConnectionLost, InvalidValue, TaskError, Timeout
+from ..._base.errors import ConnectFailed, ConnectionLost, InvalidValue, TaskError, Timeout
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.connection import Connection, Tls
 from ..._base.ovsdb.remotes import parse_remotes
@@ -167,6 +168,19 @@ class Program:
         :raises TraceFailed: ovn-trace exited with an error.
         :raises Timeout: ovn-trace did not finish in time.
         """
+        try:
+            return self._run_once(command)
+        except (Crashed, OtherRelease):
+            raise
+        except TraceFailed:  # ovn-trace exits if its connection breaks, and its exit code does not show the reason
+            self.wait_for_database()
+        return self._run_once(command)
+
+    def wait_for_database(self) -> None:
+        """Wait until the Southbound responds, in case it is restarting."""
+        self._southbound.select(GLOBAL)
+
+    def _run_once(self, command: list[str]) -> tuple[str, list[str]]:
         left = max(self.deadline - time.monotonic(), 0.1)
         code, output, errors = self._run_command(
             [_which("timeout") or "timeout", "--kill-after=2", f"{left:.1f}", *command], errors="replace"
@@ -223,7 +237,7 @@ class Program:
 class Daemon:
     """An ovn-trace daemon that traces packets on request.
 
-    It reads the database once, so all traces see the same state.
+    It reads the database once, so all traces see the same state. If its connection breaks, it exits, and is restarted.
     """
 
     def __init__(self, program: Program, command: list[str]) -> None:
@@ -238,7 +252,6 @@ class Daemon:
         self._shell = self._program.shell()
         # warnings go to a file, since a pipe would stay open as long as the daemon runs
         log = f"{self._shell.folder}/log"
-        control = f"{self._shell.folder}/ctl"
         pidfile = f"{self._shell.folder}/{PIDFILE}"
         options = [
             "-vconsole:off",
@@ -246,7 +259,7 @@ class Daemon:
             f"--log-file={log}",
             "--detach",
             "--no-chdir",
-            f"--unixctl={control}",
+            f"--unixctl={self._control}",
             f"--pidfile={pidfile}",
         ]
         try:
@@ -257,10 +270,17 @@ class Daemon:
                     self.complaints = self._program.complaints(file.read().decode(errors="replace"))
             except OSError as e:
                 raise TraceFailed(f"ovn-trace has written no log: {e}", details=str(e)) from e
-            self._connection = Connection(f"unix:{control}", self._deadline)
         except BaseException:
             self.close()
             raise
+
+    def _restart(self) -> None:
+        self.close()
+        self._start()
+
+    @property
+    def _control(self) -> str:
+        return f"{self._shell.folder}/ctl"
 
     def trace(self, flow: str) -> str:
         """Return the output of ovn-trace for a packet.
@@ -268,24 +288,30 @@ class Daemon:
         :raises Crashed: the packet has terminated ovn-trace. It is started again for other packets.
         """
         try:
-            text = self._ask(flow)
+            text = self._ask_with_restart(flow)
         except ConnectionLost as e:
-            self.close()
-            self._start()
+            self._restart()
             raise Crashed(
                 f"ovn-trace crashed while it traced the packet {flow}, so its path is unknown",
                 remedy="test another packet",
                 object=flow,
             ) from e
         if EXHAUSTED in text:  # the daemon has used up all states
-            self.close()
-            self._start()
-            text = self._ask(flow)
+            self._restart()
+            text = self._ask_with_restart(flow)
         return text
+
+    def _ask_with_restart(self, flow: str) -> str:
+        """Ask a new daemon if this one has ended, since that need not be due to the packet."""
+        with suppress(ConnectFailed):
+            return self._ask(flow)
+        self._program.wait_for_database()
+        self._restart()
+        return self._ask(flow)
 
     def _ask(self, flow: str) -> str:
         if self._connection is None:
-            raise TraceFailed("ovn-trace is not running")
+            self._connection = Connection(f"unix:{self._control}", self._deadline)
         return str(self._connection.call("trace", [flow], self._deadline))
 
     def close(self) -> None:

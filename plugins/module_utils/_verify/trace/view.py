@@ -24,14 +24,14 @@ class CorrectingProxy:
 
     Clients accept the server even if it has no quorum.
 
-    :param server: the server that has the database.
+    :param server: returns the server that has the database now.
     :param folder: the directory for the socket.
     :param correct: changes the rows in place, unless it is `None`.
     :param deadline: `time.monotonic()` until which ovn-trace must have read the database.
     """
 
     def __init__(
-        self, server: Server, folder: str, correct: Optional[Callable[[Tables], None]], deadline: float
+        self, server: Callable[[], Server], folder: str, correct: Optional[Callable[[Tables], None]], deadline: float
     ) -> None:
         self._correct = correct
         self._deadline = deadline
@@ -61,7 +61,8 @@ class CorrectingProxy:
     def _connect(self, client: socket.socket) -> None:
         with client, contextlib.suppress(OSError, TaskError):
             # not earlier: a server disconnects clients that wait for ovn-trace to start
-            server = Connection(self._server.remote, self._deadline, self._server.address)
+            remote, address = self._server()
+            server = Connection(remote, self._deadline, address)
             with contextlib.closing(server):
                 self._forward(client, server)
 
@@ -75,7 +76,7 @@ class CorrectingProxy:
     def _reply(self, message: dict[str, Any], server: Connection) -> dict[str, Any]:
         try:
             result = server.call(message["method"], message["params"], self._deadline)
-        except ConnectionLost:  # the client connects again
+        except ConnectionLost:  # ovn-trace exits, and is started again
             raise
         except TaskError as e:
             return {"id": message["id"], "result": None, "error": e.message}

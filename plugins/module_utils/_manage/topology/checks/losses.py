@@ -10,6 +10,7 @@ from itertools import chain
 from typing import Any, Optional
 
 from ...._base.errors import InvalidValue
+from ...._base.extra_vars import extra_vars_text
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ...._base.text import few
 from ..planner.pruned_row import PrunedRow
@@ -58,7 +59,8 @@ def _check_limit(rows: list[PrunedRow], owned: int, limit: str) -> None:
 
 def _to_confirm(rows: list[PrunedRow]) -> str:
     count = len(rows)
-    return f"if this is intended, set prune_limit to {count}, or for a playbook add -e ovn_apply_prune_limit={count}"
+    option = extra_vars_text(ovn_apply_prune_limit=str(count))
+    return f"if this is intended, set prune_limit to {count}, or for a playbook add {option}"
 
 
 def _named(rows: list[PrunedRow]) -> str:
