@@ -30,12 +30,10 @@ class Empty(Enum):
 class Variable(NamedTuple):
     """One row of the table.
 
-    :param name: can have the placeholder `{playbook}`.
     :param parse: converts a value that is not empty, or raises `InvalidValue`.
     """
 
     name: str
-    playbooks: Sequence[str]
     parse: Callable[[Any], Any]
     default: Any
     empty: Empty
@@ -90,7 +88,14 @@ def _connection(value: Any) -> Mapping[str, Any]:
 def _row(
     name: str, playbooks: Sequence[str], parse: Callable[[Any], Any], default: Any, empty: Empty = Empty.UNSET
 ) -> Any:
-    return field(default=default, metadata={"variable": Variable(name, playbooks, parse, default, empty)})
+    """Declare a variable that some playbooks read."""
+    return field(default=default, metadata=dict.fromkeys(playbooks, Variable(name, parse, default, empty)))
+
+
+def _pair(of_apply: str, of_undo: str, parse: Callable[[Any], Any], default: Any, empty: Empty = Empty.UNSET) -> Any:
+    """Declare a variable that apply and undo read under different names."""
+    variable = Variable(of_apply, parse, default, empty)
+    return field(default=default, metadata={APPLY: variable, UNDO: variable._replace(name=of_undo)})
 
 
 @dataclass(frozen=True)
@@ -110,10 +115,10 @@ class Variables:
     northbound: Optional[Mapping[str, Any]] = _row("ovn_northbound", PLAYBOOKS, _connection, None, Empty.ERROR)
     southbound: Optional[Mapping[str, Any]] = _row("ovn_southbound", PLAYBOOKS, _connection, None, Empty.ERROR)
 
-    digests: Optional[Sequence[str]] = _row("ovn_{playbook}_digest", [APPLY, UNDO], names_in, None, Empty.UNSET_IN_AWX)
-    comment: str = _row("ovn_{playbook}_comment", [APPLY, UNDO], _text, "")
-    wait: str = _row("ovn_{playbook}_wait", [APPLY, UNDO], _one_of("none", "sb", "hv"), "hv")
-    timeout: int = _row("ovn_{playbook}_timeout", [APPLY, UNDO], _seconds, 120)
+    digests: Optional[Sequence[str]] = _pair("ovn_apply_digest", "ovn_undo_digest", names_in, None, Empty.UNSET_IN_AWX)
+    comment: str = _pair("ovn_apply_comment", "ovn_undo_comment", _text, "")
+    wait: str = _pair("ovn_apply_wait", "ovn_undo_wait", _one_of("none", "sb", "hv"), "hv")
+    timeout: int = _pair("ovn_apply_timeout", "ovn_undo_timeout", _seconds, 120)
     only_own: bool = _row("ovn_apply_only_own", [APPLY, UNDO], _flag, True, Empty.ERROR)
     protect_running: bool = _row("ovn_protect_running", [APPLY, UNDO], _flag, True, Empty.ERROR)
     allow_interruptions: Sequence[str] = _row("ovn_allow_interruptions", [APPLY, UNDO], names_in, ())
@@ -135,12 +140,7 @@ class Variables:
 
 def variables_of(playbook: str) -> dict[str, Variable]:
     """Return the variables that a playbook reads, by their field in `Variables`."""
-    table = {}
-    for entry in fields(Variables):
-        variable = entry.metadata.get("variable")
-        if variable and playbook in variable.playbooks:
-            table[entry.name] = variable._replace(name=variable.name.format(playbook=playbook))
-    return table
+    return {entry.name: entry.metadata[playbook] for entry in fields(Variables) if playbook in entry.metadata}
 
 
 def read_variables(playbook: str, given: Mapping[str, Any], check: bool = False) -> Variables:

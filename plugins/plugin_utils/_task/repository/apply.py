@@ -125,6 +125,8 @@ class ApplyRun:
 
         self._check_test(planned)
         check_interruptions(planned, variables)
+        if variables.check:
+            return ReviewedChange(planned, {}, notes)
         sources = sources_of(self._site.run, [plan.owner for plan in planned.staged])
         return ReviewedChange(planned, sources, notes)
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
@@ -25,6 +26,7 @@ def changed_values(name: str, old: bytes, new: bytes) -> set[str]:
     return {hashlib.sha256(ascii(value).encode()).hexdigest()[:_DIGITS] for value in changed}
 
 
+@lru_cache(maxsize=8)  # each version is compared with the one before and the one after it
 def _parsed(name: str, content: bytes) -> Any:
     """Return a document, or the lines of any other file."""
     if name.endswith((".yml", ".yaml", ".json")):
