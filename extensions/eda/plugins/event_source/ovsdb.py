@@ -54,6 +54,7 @@ async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> No
     """Send events until ansible-rulebook ends."""
     from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
     from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue, TaskError
+    from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb import known_servers
     from ansible_collections.northbound.ovn.plugins.module_utils._base.text import printable
     from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import (
         HIDDEN,
@@ -77,6 +78,7 @@ async def main(queue: asyncio.Queue[dict[str, str]], args: dict[str, Any]) -> No
         options["private_key"] = HIDDEN
 
     def state() -> SouthboundState:
+        known_servers.forget()  # report a stopped server at once, instead of waiting for it
         with closing(southbound_queries(options)) as southbound:
             return read(southbound)
 
