@@ -353,11 +353,26 @@ def test_awx_job_on_another_branch(clone: Callable[..., Clone], nb: Ovsdb) -> No
     project = {"awx_project_revision": awx.git("rev-parse", "HEAD"), "awx_project_scm_branch": "main"}
     shutil.rmtree(awx.path / ".git")
     awx.edit("shop", "a", "b")
-    awx.apply(job={**project, "awx_job_scm_branch": "feature"})
+    on_branch = {**project, "awx_job_scm_branch": "feature"}
+    awx.apply("have no Git commit", job=on_branch)
+    awx.apply(job=on_branch, allow_reverts=[project["awx_project_revision"]])
     assert not run_module("topology_history_info", {"remotes": nb.remotes})["changes"][0]["commit"]
     first.apply(STALE)
     awx.edit("shop", "a")
     assert UNKNOWN in str(awx.apply(job={**project, "awx_job_scm_branch": "main"}).lines)
+
+
+def test_directory_without_git_replaces_only_its_own_changes(clone: Callable[..., Clone]) -> None:
+    ours, theirs = clone("ours"), clone("theirs")
+    commit = ours.git("rev-parse", "HEAD")
+    for operator in (ours, theirs):
+        shutil.rmtree(operator.path / ".git")
+    ours.edit("shop", "b")
+    ours.apply(allow_reverts=[commit])
+    ours.edit("shop", "c")
+    ours.apply()
+    theirs.edit("shop", "d")
+    theirs.apply("would replace the version without a known commit")
 
 
 def test_revert_by_a_shallow_clone(clone: Callable[..., Clone]) -> None:

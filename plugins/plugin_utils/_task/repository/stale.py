@@ -102,6 +102,8 @@ def _check_owner(check: HistoryCheck, run: RunSettings, planned: SitePlan, owner
         seen = directory.has_seen(source)
         if seen is Seen.NO:
             check.missing.append(Revert(source, _missing_warning(owner, source)))
+        elif seen is Seen.UNKNOWN and not run.heads.get(owner) and not run.revision:
+            check.missing.append(Revert(source, _unrelated_warning(owner, source)))
         elif seen is Seen.UNKNOWN:
             check.unknown.append(f"{_change(source)} ({owner})")
 
@@ -131,6 +133,12 @@ def _missing_warning(owner: str, source: Source) -> Diagnostic:
     if source.has_commit and source.checkout:
         return Diagnostic("stale_checkout", owner, problem, "ask for these edits to be committed, and pull them")
     return Diagnostic("stale_checkout", owner, problem, "pull it first")
+
+
+def _unrelated_warning(owner: str, source: Source) -> Diagnostic:
+    """Nothing shows that documents without a commit even belong to the same repository."""
+    problem = f"these documents have no Git commit, and would replace {_change(source)} from another directory"
+    return Diagnostic("stale_checkout", owner, problem, "apply them from a Git checkout that has this change")
 
 
 def _repeated_warning(owner: str, undone: UndoneChange) -> Diagnostic:
