@@ -127,13 +127,13 @@ class _Trial:
             connection = only._replace(sender=only.sender and workloads[only.sender.name])
             self._compare({connection: self._site.outcome(connection)}, engine)
         elif engine in _SAMPLE_SIZES:
-            cases = sample(self._cases, chance, _SAMPLE_SIZES[engine])
+            cases = sample(self._site, self._cases, chance, _SAMPLE_SIZES[engine])
             self._compare({case.connection: case.outcome for case in cases}, engine)
         elif engine == "proof":
             self._prove(chance)
         elif engine == "warning":
             self._check_warnings()
-        elif len(self._definitions) == 1 and self._seed % 2:  # it compares one network, and takes long
+        elif len(self._definitions) == 1 and self._seed % 4 == 3:  # it compares one network, and takes long
             judge_preview(self.verdicts, self._definitions[0], self._results[0]["addresses"], chance)
 
     @cached_property

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compare the preview of a random edit with what the model says has changed."""
+"""Compare the preview of random edits with what the model says has changed."""
 
 from __future__ import annotations
 
@@ -22,7 +22,8 @@ from ansible_collections.northbound.ovn.tests.support.meaning.network import Net
 from ansible_collections.northbound.ovn.tests.support.meaning.verdicts import Verdicts
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
 
-_EDITS = 3  # to try, since most change nothing
+_EDITS = 2  # with an effect. They share one preview, whose cost hardly depends on their number.
+_ATTEMPTS = 6  # most edits change nothing
 
 
 class _Entry(NamedTuple):
@@ -42,11 +43,13 @@ def judge_preview(verdicts: Verdicts, definition: Options, chosen: Options, chan
     """Edit the rules of one network. A change may be listed as unknown, but never omitted or invented."""
     before = Network(definition, chosen)
     old = arrivals(Site([before]), PORT_SERVICES)
-    for _attempt in range(_EDITS):
-        edited = random_edit(definition, chance)
+    edited, new, effective = definition, old, 0
+    for _attempt in range(_ATTEMPTS):
+        edited = random_edit(edited, chance)
         after = Network(edited, chosen)
-        new = arrivals(Site([after]), PORT_SERVICES)
-        if any(_is_modeled(arrival, after) for arrival in old ^ new):
+        previous, new = new, arrivals(Site([after]), PORT_SERVICES)
+        effective += any(_is_modeled(arrival, after) for arrival in previous ^ new)
+        if effective == _EDITS:
             break
     edit = _difference(definition, edited)
     documents = {"base_document": {**definition, "addresses": chosen}, "document": {**edited, "addresses": chosen}}

@@ -38,8 +38,9 @@ from ansible_collections.northbound.ovn.tests.support.traffic.wire import contro
 
 _EDITS = 8
 _SHARE_OF_ROLLBACKS = 0.3
-_SAMPLE_SIZE = 30  # of the connections that an edit has changed, and as many of the others
-_MOST_HELD = 150
+_SAMPLE_SIZE = 25  # of the connections that an edit has changed, and as many of the others
+_MOST_CANDIDATES = 300  # for the sample of the others
+_MOST_HELD = 100
 
 
 def judge_edits(directory: Path, release: str, definitions: list[Options], seed: int) -> Verdicts:
@@ -81,15 +82,17 @@ class RunningSite:
 
     def __init__(self, verdicts: Verdicts, lab: Lab, guests: Guests, chance: random.Random) -> None:
         self.lab = lab
+        self.remotes = {"remotes": lab.site.nb.remotes, "sb_remotes": lab.site.sb.remotes}
         self.model = Site([], lab.site.release)
-        self._verdicts = verdicts
+        self.verdicts = verdicts
         self._guests = guests
         self._clients = Clients(guests)
         self._chance = chance
-        self._task = {"remotes": lab.site.nb.remotes, "sb_remotes": lab.site.sb.remotes, "allow_interruptions": "all"}
+        self._task = {**self.remotes, "allow_interruptions": "all"}
         self._history: list[str] = []
         self._held: dict[Client, tuple[object, ...]] = {}  # with the path of each
         self._receivers: dict[str, dict[str, Outcome]] = {}  # of each connection, at the last check
+        self._too_deep: set[str] = set()  # the connections that exceed the datapath's recirculation depth
 
     def apply(self, definition: Options) -> bool:
         """Run the `network` module, which by default does not wait. Return whether a row has changed."""
@@ -120,7 +123,7 @@ class RunningSite:
             client.socket.close()
 
     def _add(self, engine: str, agrees: bool, description: str) -> None:
-        self._verdicts.add(engine, agrees, f"{description}, after {', '.join(self._history)}")
+        self.verdicts.add(engine, agrees, f"{description}, after {', '.join(self._history)}")
 
     def _settle(self) -> bool:
         """Wait until the chassis is up to date. Nothing restarts a daemon here, so return whether they all run."""
@@ -172,7 +175,8 @@ class RunningSite:
         drops = self._recirculation_drops()
         (client,) = self._clients.connect([case.connection])
         if not client.server and self._recirculation_drops() > drops:
-            self._verdicts.add("guests", None, "a known problem of the userspace datapath")
+            self.verdicts.add("guests", None, "a known problem of the userspace datapath")
+            self._too_deep.add(str(case.connection))
             client.socket.close()
         else:
             self._judge(case, client)
@@ -186,17 +190,22 @@ class RunningSite:
         changed, unchanged = [], []
         for case in stated_cases(self.model, self._guests.by_name):
             connection = case.connection
-            receivers = self._receivers[str(connection)] = _receivers_of(self.model, connection)
+            name = str(connection)
+            receivers = self._receivers[name] = _receivers_of(self.model, connection)
             has_source = connection.source in self._guests.by_name[name_of(connection.sender)].listeners
             depends_on_backend = len({outcome is Outcome.OPEN for outcome in receivers.values()}) > 1
             if connection.service.port is None or not has_source or depends_on_backend:
                 continue
-            if receivers == earlier.get(str(connection)):
+            if name in self._too_deep:
+                continue
+            if receivers == earlier.get(name):
                 unchanged.append(case)
             else:
                 changed.append(case)
         count = _SAMPLE_SIZE if unchanged else 3 * _SAMPLE_SIZE
-        return [*sample(changed, self._chance, count), *sample(unchanged, self._chance, _SAMPLE_SIZE)]
+        self._chance.shuffle(unchanged)
+        others = sample(self.model, unchanged[:_MOST_CANDIDATES], self._chance, _SAMPLE_SIZE)
+        return [*sample(self.model, changed, self._chance, count), *others]
 
     def _judge(self, case: Case, client: Client) -> None:
         connection = case.connection

@@ -15,11 +15,10 @@ from ansible_collections.northbound.ovn.tests.support.meaning.model import Conne
 
 
 class Case(NamedTuple):
-    """A connection for which the model has an outcome. Cases of one kind work or fail for the same reasons."""
+    """A connection for which the model has an outcome."""
 
     connection: Connection
     outcome: Outcome
-    kind: tuple[object, ...]
 
 
 def stated_cases(site: Site, on_gateway: Collection[str]) -> list[Case]:
@@ -32,15 +31,15 @@ def stated_cases(site: Site, on_gateway: Collection[str]) -> list[Case]:
         with suppress(NotStated):
             outcome = site.outcome(connection)
             if not _has_known_problem(site, connection, on_gateway):
-                cases.append(Case(connection, outcome, _kind_of(site, connection, outcome)))
+                cases.append(Case(connection, outcome))
     return cases
 
 
-def sample(cases: Iterable[Case], chance: random.Random, count: int) -> list[Case]:
+def sample(site: Site, cases: Iterable[Case], chance: random.Random, count: int) -> list[Case]:
     """Choose as many cases of each kind as of any other, so that rare kinds are tested too."""
     kinds: dict[tuple[object, ...], list[Case]] = {}
     for case in cases:
-        kinds.setdefault(case.kind, []).append(case)
+        kinds.setdefault(_kind_of(site, *case), []).append(case)
     ranked = []
     for alike in kinds.values():
         chance.shuffle(alike)
