@@ -44,12 +44,13 @@ class Editor:
                     return f"{edit.__name__} ({self._name})", self._definition
 
     @property
-    def _workloads(self) -> Options:
-        return self._definition["workloads"]  # type: ignore[no-any-return]
+    def _workloads(self) -> dict[str, Options]:
+        workloads: dict[str, Options] = self._definition["workloads"]
+        return workloads
 
     @property
     def _workload(self) -> Options:
-        return self._workloads[self._name]  # type: ignore[no-any-return]
+        return self._workloads[self._name]
 
     def _public(self, offset: int) -> str:
         return f"192.0.2.{int(self._definition['name'][1:]) * 100 + offset}"

@@ -24,7 +24,7 @@ from ansible_collections.northbound.ovn.tests.support.meaning.places import (
     with_value,
     without,
 )
-from ansible_collections.northbound.ovn.tests.support.meaning.validity import is_valid
+from ansible_collections.northbound.ovn.tests.support.meaning.validity import is_valid, leaves_exposure_unsaid
 from ansible_collections.northbound.ovn.tests.support.meaning.verdicts import Verdicts
 from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_codes
 
@@ -104,8 +104,12 @@ class Omissions:
             is_justified = _is_stopped(result) or not is_valid(edited)
             self._verdicts.add("deleted groups", is_justified, f"{slip} is refused: {result['msg']}")
             return
+        site = self._edited_site(edited, result)
+        if leaves_exposure_unsaid(site.networks[edited["name"]]):
+            self._verdicts.add("deleted groups", False, f"{slip} is accepted, although a workload is exposed")
+            return
         opened = []
-        for arrival in self._opened(self._edited_site(edited, result)):
+        for arrival in self._opened(site):
             if arrival.receiver in members and arrival.sender not in edited["workloads"]:
                 opened.append(arrival)
         self._verdicts.add("deleted groups", not opened, f"{slip} opens {opened[:1]}")

@@ -29,9 +29,9 @@ _OTHER_PORT = 9
 def is_valid(definition: Options) -> bool:
     """Whether a definition says all that it must say, and each rule has one meaning."""
     network = provisional_network(definition)
-    workloads = network.workloads.values()
-    if any(_is_exposed(workload) and not workload.states_groups for workload in workloads):
+    if leaves_exposure_unsaid(network):
         return False
+    workloads = network.workloads.values()
     if definition["unmatched"]["action"] != "drop" and not any(workload.groups for workload in workloads):
         return False
     for group, rules in network.rules.items():
@@ -41,6 +41,11 @@ def is_valid(definition: Options) -> bool:
             if not rule.denies and _is_canceled(network, group, rule):
                 return False
     return True
+
+
+def leaves_exposure_unsaid(network: Network) -> bool:
+    """Whether a workload lacks the `groups` key that it needs."""
+    return any(_is_exposed(workload) and not workload.states_groups for workload in network.workloads.values())
 
 
 def _is_exposed(workload: Workload) -> bool:
