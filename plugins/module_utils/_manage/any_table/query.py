@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from operator import itemgetter
 from typing import Any, Optional
 
 from ..._base.errors import InvalidValue
@@ -36,6 +37,7 @@ def query(
     by_table = {}
     for select, rows in zip(selects, results):
         columns = [schema.column(select.table, name) for name in select.columns]
+        rows.sort(key=itemgetter("_uuid"))  # each member of a cluster has its own order
         by_table[select.table] = [_native(columns, row, names) for row in rows]
     return by_table
 
