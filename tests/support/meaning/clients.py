@@ -95,13 +95,16 @@ class Clients:
         for _direction in range(2):
             if all(client.server for client in clients):
                 return
-            sockets = [client.socket for client in clients]
-            for guest in self._guests.values():
-                sockets += guest.accepted
-            wait_for(lambda sockets=sockets: not any(map(_is_retransmitting, sockets)), "TCP gives up", pause=0.1)
+            wait_for(lambda: not self._are_retransmitting(clients), "TCP succeeds or gives up", pause=0.1)
             drain()
             self._serve()
             self._receive(clients)
+
+    def _are_retransmitting(self, clients: Collection[Client]) -> bool:
+        sockets = [client.socket for client in clients]
+        for guest in self._guests.values():
+            sockets += guest.accepted
+        return any(map(_is_retransmitting, sockets))
 
     def _serve(self) -> None:
         for guest in self._guests.values():

@@ -142,7 +142,7 @@ class Guests:
         self._channel, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)
         with theirs:
             program = str(Path(__file__).with_name("socket_server.py"))
-            self._server = subprocess.Popen([*host.enter, sys.executable, "-I", program], stdin=theirs)
+            self._server = subprocess.Popen([*host.enter, sys.executable, "-I", program], stdin=theirs.fileno())
         self.by_name: dict[str, Guest] = {}
         self._released: list[Address] = []
 

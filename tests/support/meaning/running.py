@@ -111,12 +111,14 @@ class RunningSite:
     def check(self, title: str) -> None:
         """Let the guests follow a change, and judge its effects."""
         self._history.append(title)
-        if self._settle():
-            self._guests.follow(self.model)
-        if self._settle():
-            self._wait_for_guests()
-            self._use_held_connections()
-            self._open_connections()
+        if not self._settle():
+            return
+        self._guests.follow(self.model)
+        if not self._settle():
+            return
+        self._wait_for_guests()
+        self._use_held_connections()
+        self._open_connections()
 
     def close(self) -> None:
         for client in self._held:
@@ -241,8 +243,8 @@ def _path_of(site: Site, earlier: Connection, server: str) -> tuple[object, ...]
         (route,) = [route for route in site.routes(connection) if route.receiver is receiver]
         ends = [end for end in (sender, receiver) if end]
         path: list[object] = [route.at_receiver.seen, *((end.mac, end.own, end.groups) for end in ends)]
-        if route.is_hairpin:  # OVN shares its state between the listeners, and the source depends on floating IPs
-            path += _listeners_of(route.receiver)
+        if receiver and route.is_hairpin:
+            path += _listeners_of(receiver)
         is_public = any(connection.destination in network.public_addresses for network in site.networks.values())
         if is_public or len(ends) == 1:
             path += [end.floating.get(connection.source.version) for end in ends]
@@ -252,6 +254,7 @@ def _path_of(site: Site, earlier: Connection, server: str) -> tuple[object, ...]
 
 
 def _listeners_of(backend: Workload) -> list[object]:
+    """A backend's connections to itself share their state in OVN, and their source depends on floating IPs."""
     found: list[object] = []
     for frontend, listener in backend.network.listeners.items():
         if backend in listener.backends:
