@@ -6,9 +6,9 @@ breaking_changes:
   - "network - deleting the ``groups`` key of a workload now stops the task with ``groups_omitted`` if the workload would accept more connections from outside
     its network. Write ``groups: []`` on the workload instead."
   - "network - a key or list entry without a value, or with an empty string, is now an error, and the ``key_without_value`` warning is gone. This includes a
-    security group without a list of rules, a forward without an inside port, a column in ``document``, ``outside: {}``, and a load balancer's ``address: []`` and
-    ``to: {port: []}``. Set a value,
-    write ``[]`` for an empty list, or remove the key; for an optional variable, use ``default(omit)``. A bare workload name is still valid."
+    security group without a list of rules, a forward without an inside port, a column in ``document``, ``outside: {}``, and a load balancer's ``address: []``
+    and ``to: {port: []}``. Set a value, write ``[]`` for an empty list, or remove the key; for an optional variable, use ``default(omit)``. A bare workload
+    name is still valid."
   - network - a physical subnet with ``vlan`` now needs ``addresses``, unless every workload has an ``address``, because physical hosts may use any other
     address. List the free range and the addresses that the workloads already have, or the whole subnet if the VLAN has no other hosts. The workloads keep
     their addresses.
