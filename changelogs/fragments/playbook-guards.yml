@@ -4,6 +4,7 @@ breaking_changes:
     of another owner's rows with ``-e ovn_apply_only_own=false``.
   - apply - ``ovn_apply_refuse_stale`` defaults to ``true``. Pull before you apply, or confirm a revert with ``ovn_allow_reverts``.
   - apply - A run that repeats a change which a user has rolled back stops. Revert the commit, or name it in ``ovn_allow_reverts``.
+  - apply - Documents without Git cannot replace a change that came from another directory. Keep them in Git, or set ``ovn_apply_refuse_stale`` to ``false``.
   - apply - A change from a checkout that Git cannot read stops. Install Git and add the checkout to ``safe.directory``, or set ``ovn_apply_refuse_stale`` to
     ``false``.
   - apply, drift - ``ovn_documents_refuse_templates`` defaults to ``true``. If your documents have ``.j2`` files, set it to ``false`` in the inventory.

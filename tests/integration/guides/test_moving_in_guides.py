@@ -85,7 +85,7 @@ def test_rule_cannot_name_random_addresses(networks, office):
     [
         ({"action": "drop", "from": {"workload": "pc"}}, True),
         ({"except": {"workload": "pc"}}, True),
-        ({"action": "drop", "from": [{"workload": "pc"}, "2001:db8:20::/64"]}, False),
+        ({"action": "drop", "from": [{"workload": "pc"}, {"subnet": "servers"}]}, False),
         ({"action": "drop", "from": {"workload": "pc"}, "family": "ipv4"}, False),
     ],
 )

@@ -201,15 +201,13 @@ EDITS = {
     "shared address moved": ({"db-1": SHARED}, {"stopped": SHARED}, False),
     "forward removed": ({"db-1": {"forward": {2222: 22}}}, {}, True),
     "forward to another port": ({"db-1": {"forward": {2222: 22}}}, {"db-1": {"forward": {2222: 23}}}, False),
-    "egress rule removed": ({"db-1": {"groups": ["out"]}}, {"db-1": {"groups": ["in"]}}, False),
 }
 
 
 @pytest.mark.parametrize(("before", "after", "is_guarded"), EDITS.values(), ids=EDITS)
 def test_only_lasting_harm_is_guarded(site: Networks, before: dict, after: dict, is_guarded: bool) -> None:
     def task(workloads: dict[str, Any]) -> dict[str, Any]:
-        groups = {"out": [{"direction": "egress"}], "in": [{"direction": "ingress"}]}
-        return {**site.remotes, **shop(workloads={"db-1": {}, "stopped": {}, **workloads}, security_groups=groups)}
+        return {**site.remotes, **shop(workloads={"db-1": {}, "stopped": {}, **workloads})}
 
     run_module("network", {**task(before), "protect_running": False}, warnings=True)
     site.sb.ctl("lsp-bind", "stopped", "gw2")
@@ -225,6 +223,14 @@ def test_edits_of_the_whole_network(site: Networks) -> None:
     site.refused(shop(**behind_nat, subnets={"main": {"cidr": "10.1.1.0/24", "mtu": 1300}}), "its MTU drops")
     site.refused({"name": "shop", "subnets": {}, "prune_limit": "100%"}, "it is removed")
     site.apply({"name": "shop", "state": "absent"}, warns="it is removed")
+
+
+def test_rules_interrupt_nothing(site: Networks) -> None:
+    def closed(direction: str) -> dict[str, Any]:
+        return shop(workloads={"db-1": {"groups": ["db"]}}, security_groups={"db": [{"direction": direction}]})
+
+    run_module("network", {**site.remotes, **closed("egress"), "protect_running": False}, warnings=True)
+    assert run_module("network", {**site.remotes, **closed("ingress")}, warnings=True)["interruptions"] == []
 
 
 def test_unchanged_task_is_never_stopped(site: Networks) -> None:

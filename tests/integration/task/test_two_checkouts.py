@@ -236,6 +236,64 @@ def test_undone_change_needs_a_confirmation(clone: Callable[..., Clone]) -> None
     first.apply()
 
 
+def test_undone_change_that_is_reverted_and_committed_again(clone: Callable[..., Clone]) -> None:
+    first = clone("first")
+    first.commit("shop", "a", "b")
+    first.apply()
+    first.runs.undo("shop")
+    for _step in ("revert", "revert the revert"):
+        first.git("revert", "--no-edit", "HEAD")
+    assert first.apply().changed
+
+
+def test_branch_that_is_corrected_and_squashed(clone: Callable[..., Clone]) -> None:
+    first = clone("first")
+    first.git("switch", "-qc", "feature")
+    first.commit("shop", "a", "tpyo")
+    first.apply()
+    first.commit("shop", "a", "typo")
+    first.git("switch", "-q", "main")
+    first.commit("shop", "a", "other")
+    first.apply(STALE)
+    first.commit("shop", "a", "other", "typo")
+    first.apply()
+
+
+def test_rule_with_the_ports_of_two_commits(clone: Callable[..., Clone]) -> None:
+    def allow(operator: Clone, *ports: int) -> None:
+        file = operator.path / "documents/shop/network.json"
+        groups = {"web": [{"direction": "ingress", "protocol": "tcp", "ports": ports}]}
+        file.write_text(json.dumps({**json.loads(file.read_text()), "security_groups": groups}))
+        operator.commit_all()
+
+    first, second = clone("first"), clone("second")
+    allow(first, 80, 443)
+    first.apply()
+    allow(second, 80, 8080)
+    second.apply(STALE)
+    allow(second, 80, 443, 8080)
+    second.apply()
+
+
+def test_owner_that_a_task_has_taken_out(clone: Callable[..., Clone], nb: Ovsdb) -> None:
+    first = clone("first")
+    task = {"remotes": nb.remotes, "name": "shop", "subnets": {"main": {"cidr": "10.1.0.0/24", "mtu": 1400}}}
+    run_module("network", {**task, "repository": ""}, warnings=True)
+    first.apply("a task has taken this owner out of the repository")
+
+
+def test_one_refusal_has_all_confirmations(clone: Callable[..., Clone], nb: Ovsdb) -> None:
+    first, second = clone("first"), clone("second")
+    commit = first.commit("shop", "a", "b")
+    first.apply()
+    nb.ctl("set", "Logical_Switch_Port", "shop-b", "up=true")
+    refusal = "\n".join(second.apply(STALE, protect_running=True).lines)
+    assert re.findall(r"-e (\S+)", refusal) == [
+        f"ovn_allow_reverts={commit[:12]}",
+        "ovn_allow_interruptions=shop/shop-b",
+    ]
+
+
 def test_automatic_rollback_can_be_retried(clone: Callable[..., Clone], monkeypatch: pytest.MonkeyPatch) -> None:
     first = clone("first")
     first.commit("shop", "a", "b")

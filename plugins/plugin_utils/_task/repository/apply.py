@@ -32,7 +32,7 @@ from . import report
 from .expectation_lines import explain_lines, first, tested_lines, unmet_lines
 from .foreign_rows import MISMATCH, foreign_row_lines
 from .hop_probes import judge_next_hops, untested_lines
-from .interruptions import check_interruptions
+from .interruptions import check_interruptions, unconfirmed_lines
 from .rollback import rollback_lines
 from .site import DocumentSite, ModuleResult, RunAnswer, StepFailed
 from .stale import check_history, sources_of
@@ -160,7 +160,8 @@ class ApplyRun:
         ):
             option = extra_vars_text(ovn_allow_reverts=list(dict.fromkeys(revert.confirmation for revert in reverts)))
             lines = [*report.change_lines(planned, has_diff=False), *(revert.warning.text for revert in reverts)]
-            raise StepFailed([*lines, f"To make this change on purpose, add: {option}"])
+            lines.append(f"To make this change on purpose, add: {option}")
+            raise StepFailed([*lines, *unconfirmed_lines(planned, self._variables)])
 
         for warning in [*(revert.warning for revert in reverts), *history.retried]:
             self._site.host.add_warning(warning, in_answer=True)

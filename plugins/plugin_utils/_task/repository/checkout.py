@@ -62,6 +62,10 @@ class OwnerDirectory(ABC):
         """Whether the directory is known to have the whole change from one version to another."""
         return self.is_at(source)
 
+    def has_reverted(self, source: Source, before: Optional[Source]) -> bool:
+        """Whether a later commit is known to have taken back the change from one version to another."""
+        return False
+
 
 class UntrackedDirectory(OwnerDirectory):
     """A directory without a Git history.
@@ -164,6 +168,18 @@ class TrackedDirectory(OwnerDirectory):
         change = self._versions.changes(self._versions.at(before.commit), version)
         return bool(change) and change.isdisjoint(self._versions.changes(version, self._versions.current))
 
+    def has_reverted(self, source: Source, before: Optional[Source]) -> bool:
+        """If the directory has the change nevertheless, someone has committed it again."""
+        if before is None or before.checkout or not self._has(source.commit) or not self._has(before.commit):
+            return False
+        version = self._versions.at(source.commit)
+        change = self._versions.changes(self._versions.at(before.commit), version)
+        for later in self._versions.commits(f"{source.commit}..{self._head}", _MOST_COMMITS):
+            is_descendant = self._git.is_ancestor(source.commit, later)
+            if is_descendant and change & self._versions.changes(version, self._versions.at(later)):
+                return True
+        return False
+
     def has_seen(self, source: Source) -> Seen:
         """It also counts if it has been committed, amended, rebased or squashed since."""
         if not source.has_commit:
@@ -175,8 +191,10 @@ class TrackedDirectory(OwnerDirectory):
             return Seen.YES
 
         has_changes = self._has_changes(source.steps)
+        if has_changes or (not source.checkout and self._has_later_version(commit)):
+            return Seen.YES
         if has_changes is not None:
-            return Seen.YES if has_changes else Seen.NO
+            return Seen.NO
         if self._has_content(source):
             return Seen.YES
         if self._git.is_shallow and not self._has(commit) and not self._git.is_ancestor(self._head, commit):
@@ -225,6 +243,21 @@ class TrackedDirectory(OwnerDirectory):
                     return False
                 return self._has_made(changed - own, step.commit, common)
         return None
+
+    def _has_later_version(self, commit: str) -> bool:
+        """Whether this history has the changes of a branch that continues a commit, and that was then squashed."""
+        if not self._git.find(f"{commit}^{{commit}}") or self._git.is_shallow:
+            return False
+        options = ("--all", "--reflog", "--ancestry-path", f"--max-count={_MOST_STEPS}")
+        for later in self._git.lines("rev-list", *options, f"^{commit}", "--"):
+            common = self._git.find_common(later, self._head)
+            if not common:
+                continue
+            version = self._versions.at(common)
+            changes = self._versions.changes(version, self._versions.at(later))
+            if changes and self._has_made(changes, common, version):
+                return True
+        return False
 
     def _has_made(self, changes: set[str], commit: str, version: Version) -> bool:
         """Whether the descendants of a commit have had these changes at some time."""

@@ -61,6 +61,11 @@ class Git:
             return False
         return not self.lines("rev-list", "--max-count=1", f"{descendant}..{commit}", "--")
 
+    def find_common(self, commit: str, other: str) -> str:
+        """Return the newest commit that both contain; empty if their histories are unrelated."""
+        boundaries = self.lines("rev-parse", f"{commit}...{other}")[2:]
+        return boundaries[0].removeprefix("^") if boundaries else ""
+
     @property
     def is_shallow(self) -> bool:
         """Whether the clone lacks old commits."""

@@ -23,15 +23,21 @@ _UNBINDING = ("port", "chassis")
 
 def check_interruptions(planned: SitePlan, variables: Variables) -> None:
     """Fail if the run has not confirmed an interruption that is guarded, or that detaches a tested workload."""
+    if lines := unconfirmed_lines(planned, variables):
+        raise StepFailed([*change_lines(planned, has_diff=False), *lines])
+
+
+def unconfirmed_lines(planned: SitePlan, variables: Variables) -> list[str]:
+    """Return the interruptions and their confirmation; nothing if the run needs none."""
     interruptions = planned.interruptions
     open_entries = unconfirmed(interruptions, variables.allow_interruptions)
     needed = planned.tested_ports
     detached = [entry.workload for entry in open_entries if entry.code in _UNBINDING and entry.port in needed]
     if not detached and not (open_entries and variables.protect_running):
-        return
+        return []
 
-    lines = [*change_lines(planned, has_diff=False), *interruption_lines(interruptions)]
+    lines = interruption_lines(interruptions)
     if detached:
         lines.append(f"The expectations need {few(detached)}, which would no longer be bound to a chassis.")
     option = extra_vars_text(ovn_allow_interruptions=confirmation(interruptions))
-    raise StepFailed([*lines, f"To accept the interruption, add: {option}"])
+    return [*lines, f"To accept the interruption, add: {option}"]

@@ -98,7 +98,9 @@ def _check_owner(check: HistoryCheck, run: RunSettings, planned: SitePlan, owner
         raise GitFailed(run.git_errors[owner])
     directory = _directory(run, owner)
     source = planned.sources.get(owner)
-    if source:
+    if source and _was_taken_out(planned, owner):
+        check.missing.append(Revert(source, _taken_out_warning(owner)))
+    elif source:
         seen = directory.has_seen(source)
         if seen is Seen.NO:
             check.missing.append(Revert(source, _missing_warning(owner, source)))
@@ -115,10 +117,18 @@ def _check_owner(check: HistoryCheck, run: RunSettings, planned: SitePlan, owner
         is_repeated = directory.keeps(undone.source, source)
     else:
         is_repeated = directory.is_at(undone.source)
-    if is_repeated and undone.is_automatic:
+    if not is_repeated or directory.has_reverted(undone.source, source):
+        return
+    if undone.is_automatic:
         check.retried.append(_repeated_warning(owner, undone))
-    elif is_repeated:
+    else:
         check.undone.append(Revert(undone.source, _repeated_warning(owner, undone)))
+
+
+def _was_taken_out(planned: SitePlan, owner: str) -> bool:
+    """Whether a task has ended an owner's membership in a repository, and the run would replace some of its rows."""
+    counts = next(plan.counts for plan in planned.plans if plan.owner == owner)
+    return owner not in planned.repositories and bool(counts["changed"] or counts["removed"])
 
 
 def _directory(run: RunSettings, owner: str) -> OwnerDirectory:
@@ -133,6 +143,11 @@ def _missing_warning(owner: str, source: Source) -> Diagnostic:
     if source.has_commit and source.checkout:
         return Diagnostic("stale_checkout", owner, problem, "ask for these edits to be committed, and pull them")
     return Diagnostic("stale_checkout", owner, problem, "pull it first")
+
+
+def _taken_out_warning(owner: str) -> Diagnostic:
+    problem = "a task has taken this owner out of the repository, and the documents would revert its changes"
+    return Diagnostic("stale_checkout", owner, problem, "delete its directory, or add these changes to it")
 
 
 def _unrelated_warning(owner: str, source: Source) -> Diagnostic:

@@ -8,12 +8,15 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterator
 from functools import lru_cache
+from itertools import product
+from math import prod
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.document.load import decoded, parsed_yaml
 
 _DIGITS = 6  # of a hash; it is only compared with those of other changed values
+_MOST_COMBINATIONS = 1000  # of the lists in one entry
 
 
 def changed_values(name: str, old: bytes, new: bytes) -> set[str]:
@@ -48,6 +51,16 @@ def _values(path: str, data: Any) -> Iterator[str]:
             if isinstance(entry, dict) and "name" in entry:
                 yield from _values(f"{path}/{entry['name']}", entry)
             else:
-                yield f"{path}: {sorted(_values('', entry))}"
+                yield from (f"{path}: {sorted(_values('', part))}" for part in _combinations(entry))
     else:
         yield f"{path}: {data}"
+
+
+def _combinations(entry: Any) -> list[Any]:
+    """Split an entry with lists, so that a rule which gets one more port still contains its earlier version."""
+    if not isinstance(entry, dict):
+        return [entry]
+    lists = {key: value for key, value in entry.items() if isinstance(value, list) and value}
+    if prod(map(len, lists.values())) > _MOST_COMBINATIONS:
+        return [entry]
+    return [{**entry, **dict(zip(lists, items))} for items in product(*lists.values())]

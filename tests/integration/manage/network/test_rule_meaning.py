@@ -91,8 +91,8 @@ def test_closing_a_listener_for_an_existing_rule_is_announced(site: Networks) ->
     definition = network({"app": [{"except": SQL}]})
     site.apply(definition)
     site.nb.ctl("acl-del", "shop_sg_app", "from-lport", "1000", site.nb.row("ACL", ["priority", "==", 1000])["match"])
-    (warning,) = warning_texts(site.apply(definition, check=True))
-    assert "an existing rule excepts: load_balancers.sql for group app" in warning
+    (line,) = site.apply(definition, check=True)["changes"]
+    assert line.startswith("+ ACL from-lport 1000")
 
 
 @pytest.mark.slow

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound import running_chassis
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.wait import incremented
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.wait import request_report
 from ansible_collections.northbound.ovn.tests.support.ovn import Site, late_chassis
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import suites
@@ -46,12 +46,12 @@ def remove(site: Site, name: str, **how: Any) -> Result:
 def shorten_the_wait_for_reports(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
     """Let tasks wait only briefly for a stopped chassis, counted from when the Southbound has their request."""
 
-    def incremented_in_the_southbound(*arguments: Any) -> int:
-        nb_cfg = incremented(*arguments)
+    def requested_in_the_southbound(*arguments: Any) -> int:
+        nb_cfg = request_report(*arguments)
         wait_for(lambda: site.sb.row("SB_Global")["nb_cfg"] >= nb_cfg, "ovn-northd has updated the Southbound")
         return nb_cfg
 
-    monkeypatch.setattr(running_chassis, "incremented", incremented_in_the_southbound)
+    monkeypatch.setattr(running_chassis, "request_report", requested_in_the_southbound)
     monkeypatch.setattr(running_chassis, "WAIT_SHARE", 1 / TASK_TIMEOUT)
 
 

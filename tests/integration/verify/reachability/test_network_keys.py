@@ -37,6 +37,7 @@ HUB: Options = {
 def copy(name: str, number: int, **changes: Any) -> Options:
     """Return a network with a subnet for the hub, and one that each copy has."""
     refusal = {"direction": "egress", "action": "reject", "protocol": "tcp", "ports": [22], "to": "10.9.0.0/16"}
+    refusal["family"] = "ipv4"
     return {
         "name": name,
         "port_prefix": f"{name}-",
@@ -104,7 +105,7 @@ def test_linked_peers(answer_by: str) -> None:
     unmet = {
         "what both networks list, and peers.red of hub does not": expect("allow", "red/www", "backup"),
         "what both networks list, and peers.hub of red does not": expect("allow", "red/target-1", "pg-1"),
-        'rule "tcp 22 to 10.9.0.0/16" of group red/web rejects it': (expect("allow", "red/www", "pg-1", 22)),
+        'rule "tcp 22 (IPv4) to 10.9.0.0/16" of group red/web rejects it': (expect("allow", "red/www", "pg-1", 22)),
         "red/www to pg-1: delivered to pg-1": expect("deny", "red/www", "pg-1"),
         "internet to red/target-1: dropped: its address is behind NAT": expect("allow", "internet", "red/target-1"),
     }

@@ -37,10 +37,10 @@ class GuestState(NamedTuple):
     :param further_addresses: those in `routes` and `port_security`; `None` without port security.
     :param routed_cidrs: the other subnets at its router.
     :param resolvers: the only DNS servers that it may query; `None` if its own rules decide.
-    :param sources: the addresses under which it connects to the outside. It uses the first of each IP version for new
-        connections; open ones keep theirs.
+    :param outside_addresses: those under which it can connect to the outside, whatever its rules say.
+    :param sources: those of them that it may use. It uses the first of each IP version for new connections; open ones
+        keep theirs.
     :param public_addresses: those at which others reach it from the outside.
-    :param outside_versions: the IP versions in which it has a path to the outside, whatever its rules say.
     :param services: the backend ports of each listener that leads to it.
     """
 
@@ -66,7 +66,7 @@ class GuestState(NamedTuple):
     gateway_chassis: str
     sources: Texts
     public_addresses: Texts
-    outside_versions: frozenset[int]
+    outside_addresses: Texts
     forwards: frozenset[PortForward]
     services: Mapping[str, frozenset[int]]
 
@@ -131,7 +131,7 @@ class GuestStates:
             gateway_chassis="".join(uplink.chassis[:1]) if uplink else "",
             sources=sources,
             public_addresses=public,
-            outside_versions=frozenset(map(version_of_text, outside)),
+            outside_addresses=outside,
             forwards=frozenset(workload.forward),
             services=services,
         )
@@ -285,8 +285,8 @@ def _stale_dns(old: GuestState, new: GuestState, until: str) -> Iterator[Disrupt
 
 def _outside(old: GuestState, new: GuestState, afterwards: Afterwards) -> Iterator[Disruption]:
     in_use = {version_of_text(address): address for address in reversed(old.sources)}
-    if lost := _lost(tuple(sorted(in_use.values())), new.sources):
-        is_cut_off = not in_use.keys() <= new.outside_versions
+    if lost := _lost(tuple(sorted(in_use.values())), new.outside_addresses):
+        is_cut_off = not in_use.keys() <= set(map(version_of_text, new.outside_addresses))
         unreachable = AddressRanges.of_texts(old.public_addresses) - afterwards.movable_addresses
         effect = f"it loses the public address {lost}, and all connections that use it"
         yield Disruption("sources", effect, is_lasting=is_cut_off or bool(unreachable))

@@ -11,6 +11,7 @@ from typing import Optional
 from ...._base.address_ranges import AddressRanges
 from ...._base.text import few
 from ...._ovn.mistakes import Mistakes
+from ...._ovn.network.rule_records import EndKind
 from ...._ovn.values import InvalidPolicy
 from ..allocation.allocate import Allocation
 from ..definition.model import DesiredNetwork, Remote, Rule, Subnet
@@ -83,7 +84,8 @@ def _check_versions(network: DesiredNetwork, addresses: RuleAddresses, rule: Rul
                 continue
             key = rule.remote_key if rule.denies else "except"
             only = f"set family: ipv{version}"
-            if not rule.denies or AddressRanges.of_cidrs(closing.addresses).of_version(other):
+            names_others = any(end.kind is not EndKind.ADDRESS for end in rule.record.ends)
+            if not rule.denies or names_others or AddressRanges.of_cidrs(closing.addresses).of_version(other):
                 only = f"write one rule with family: ipv{version} and one with family: ipv{other}"
             raise InvalidPolicy(
                 f"lists {few(listed.of_version(version).texts())}, but {leak} stays open over IPv{other}",
