@@ -232,7 +232,7 @@ def test_used_and_free_addresses(bench: Bench) -> None:
 def test_rules_in_words(bench: Bench) -> None:
     said = {
         "tcp 22, 80, 8000-8100 from anywhere": {"protocol": "tcp", "ports": [80, 22, "8000:8100"]},
-        "udp 53 from group db, 10.0.0.0/8, fd00::1": {
+        "udp 53 from 10.0.0.0/8, group db, fd00::1": {
             "protocol": "udp",
             "ports": [53],
             "from": [{"group": "db"}, "10.0.0.0/8", "fd00::1"],
