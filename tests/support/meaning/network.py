@@ -188,7 +188,7 @@ class Network:
             mac=mac,
             own=_by_version(own),
             floating=_by_version(chosen.get("floating_ips", {}).get(name, [])),
-            shared=[ip_address(word.partition("/")[0]) for word in given.get("port_security") or []],
+            shared=_shared_addresses(given.get("port_security", True)),
             routes=_cidrs(given.get("routes", [])),
             has_port_security=given.get("port_security") is not False,
         )
@@ -270,6 +270,12 @@ def _listed(value: Any) -> list[Any]:
 
 def _cidrs(words: Any) -> list[Cidr]:
     return [ip_network(word) for word in _listed(words)]
+
+
+def _shared_addresses(port_security: bool | list[str]) -> list[Address]:
+    if isinstance(port_security, bool):
+        return []
+    return [ip_address(word.partition("/")[0]) for word in port_security]
 
 
 def _by_version(words: list[str]) -> dict[int, Address]:
