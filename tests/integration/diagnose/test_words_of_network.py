@@ -78,7 +78,7 @@ STORE = {
             {"direction": "egress", "to": {"group": "crm/pg"}},
             {"direction": "egress", "to": {"group": "later/api"}},
         ],
-        "guests": [*OPEN, {"direction": "egress", "action": "drop", "to": "10.20.0.0/16"}],
+        "guests": [*OPEN, {"direction": "egress", "action": "drop", "to": "10.20.0.0/16", "family": "ipv4"}],
     },
     "peers": {
         "crm": {

@@ -248,10 +248,11 @@ def test_review_answer_and_database_agree(runs: RepositoryRuns, site: Networks, 
                     assert all(f'"{ip}"' in json.dumps(workload) for ip in re.findall(r"\d+\.[\d.]+", line)), line
 
         owners = sorted({line.partition(":")[0] for line in lines})
-        for expected in (before, rows(site)):  # the second undo restores the change
+        for _undo in range(2):
             runs.undo(*owners)
-            assert rows(site) == expected
+            assert rows(site) == before
             assert not runs.warnings, "\n".join(runs.warnings)
+        runs.apply()
 
 
 @pytest.mark.generated

@@ -65,7 +65,7 @@ class Omissions:
             self._empty(chance.choice(places), chance.choice(empty_values))
 
     def delete_groups(self) -> None:
-        """Delete each `groups` key in turn."""
+        """Delete each `groups` key in turn. A workload that keeps its own key has still stated its exposure."""
         workloads = self._definition["workloads"]
         for name, given in workloads.items():
             if "groups" in given:
@@ -73,7 +73,8 @@ class Omissions:
         for name, given in self._definition["subnets"].items():
             if "groups" in given:
                 members = [workload for workload in workloads if workloads[workload]["subnet"] == name]
-                self._delete_groups(("subnets", name, "groups"), members)
+                inheriting = [workload for workload in members if "groups" not in workloads[workload]]
+                self._delete_groups(("subnets", name, "groups"), inheriting)
 
     def _empty(self, place: Place, value: Any) -> None:
         slip = f"{'.'.join(map(str, place))}: {value!r}"

@@ -44,7 +44,7 @@ def test_applying_the_same_definition(directory: Path, commit: str) -> None:
         lab = Lab(directory, list(suites())[-1], stack)
         for network in networks:
             task = {"owner": network["definition"]["name"], "document": network["document"], "exact": True}
-            run_module("topology", {**task, "remotes": lab.site.nb.remotes}, warnings=True)
+            run_module("topology", {**task, "remotes": lab.site.nb.remotes, "only_own": False}, warnings=True)
         server = boot(lab, "db-1", addresses, "busybox nc -ll -p 7000 -e cat")
         server.until(lambda: ":7000" in server.run("busybox", "netstat", "-ltn"), "listens")
         connect = "".join(f"tail -f /run/sent | busybox nc {target} 7000 >>/run/echoed & " for target in targets)
@@ -56,9 +56,14 @@ def test_applying_the_same_definition(directory: Path, commit: str) -> None:
 
         echo("before")
         names = named_rows(lab)
+        for rule in networks[0]["definition"]["security_groups"]["web"]:
+            if "except" in rule:  # the porting step for an exception in one IP version
+                rule["except"] = [rule["except"], "fd00:9::/64"]
         for network in networks:
             result = lab.apply(network["definition"])
-            assert (result["addresses"], warning_texts(result)) == (network["addresses"], [])
+            # Without hashes, the generated rules that this release replaces are announced.
+            warnings = warning_texts(result, without=("network_loss", "backup_written"))
+            assert (result["addresses"], warnings) == (network["addresses"], [])
         echo("after")
         assert named_rows(lab) == names
         assert not any(lab.apply(network["definition"])["changed"] for network in networks)

@@ -193,7 +193,7 @@ def test_link_local_addresses_can_be_restricted(lab: Lab) -> None:
 
     guest.until(is_answered, "can use the address of its choice")
     network["subnets"]["web"]["link_local"] = "eui64"
-    neighbor = lab.apply(network)["workloads"]["web-2"]
+    neighbor = lab.apply({**network, "allow_interruptions": "vm"})["workloads"]["web-2"]
     conforming = lab.boot("web-2", SYSTEMS["dhclient"], neighbor["mac"])
     conforming.until(
         lambda: conforming.addresses() == {*neighbor["addresses"]},

@@ -193,7 +193,7 @@ def random_word(chance: random.Random) -> Any:
             {"subnet": chance.choice([*IN_LAB.values()])},
             {"group": chance.choice(["red", "blue"])},
             {"addresses": ["10.9.0.11", "fd00:9::11"]},
-            chance.choice(["10.0.0.0/8", "fd00::/8", "172.16.0.0/20"]),
+            {"addresses": chance.choice([["10.0.0.0/8", "fd00::/8"], ["172.16.0.0/20", "fd00:172::/64"]])},
         ]
     )
 

@@ -79,7 +79,7 @@ class RunningNetwork:
         self._agents = {name: stack.enter_context(closing(guest.start_agent())) for name, guest in self._guests.items()}
 
     def apply(self, definition: dict[str, Any]) -> dict[str, Any]:
-        result = self.lab.apply(definition)
+        result = self.lab.apply({**definition, "protect_running": False})
         for guest in self._guests.values():
             guest.run("ip", "neighbor", "flush", "all")
         return result

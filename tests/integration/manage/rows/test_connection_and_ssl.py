@@ -230,7 +230,8 @@ def _listener(request: pytest.FixtureRequest, directory: Path) -> Iterator[tuple
 
 def _failure(remote: str, options: dict[str, Any]) -> str:
     """Return why a task cannot use a remote, or an empty string."""
-    task = {**options, "remotes": [remote], "target": "ptcp:1", "state": "absent"}
+    # A task waits for a listener that closes during its run, and callers repeat this one anyway.
+    task = {**options, "remotes": [remote], "target": "ptcp:1", "state": "absent", "timeout": 20}
     result = run_module("connection", task, fails=None)
     return str(result["msg"]) if result.get("failed") else ""
 

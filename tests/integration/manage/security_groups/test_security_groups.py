@@ -160,6 +160,11 @@ def test_meaning(site: Site) -> None:
 
 @pytest.mark.slow
 def test_example(site: Site, tmp_path: Path) -> None:
+    run_module(
+        "topology",
+        {"remotes": site.nb.remotes, "owner": "test", "prune": True, "document": {}, "prune_limit": "100%"},
+        warnings=True,
+    )
     variables = {"northbound": {"remotes": site.nb.remotes}, "ansible_python_interpreter": sys.executable}
     call = ["-e", json.dumps(variables), str(ROOT / "examples/security-groups/network.yml")]
     for changes in (1, 0):

@@ -14,7 +14,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._manage.network imp
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.topology.history import record
 from ansible_collections.northbound.ovn.tests.support.network_databases import UPLINK, Networks, add_site, team
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
-from ansible_collections.northbound.ovn.tests.support.runner import run_module, warning_texts
+from ansible_collections.northbound.ovn.tests.support.runner import run_module, texts_of, warning_texts
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, ctl
 
 OPEN = {"direction": "to-lport", "priority": 2000, "match": "ip", "action": "allow-related"}
@@ -74,11 +74,9 @@ def test_rows_of_another_owner(site: Networks) -> None:
     before = site.export()
     for document, words in CROSSINGS:
         site.refused(team("web", document=document, only_own=True), "only_own", words)
-        task = team("web", document=document, accept_warnings=["name_or_vip_taken"])
+        task = team("web", document=document, only_own=False, accept_warnings=["name_or_vip_taken"])
         result = run_module("network", {**site.remotes, **task}, warnings=True)
-        assert [text for text in warning_texts(result) if words in text and "set only_own" in text], warning_texts(
-            result
-        )
+        assert words in " ".join(texts_of(result, "changes_other_owner")), warning_texts(result)
         site.undo("web")
         assert site.export() == before, words
 

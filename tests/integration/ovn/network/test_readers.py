@@ -91,11 +91,10 @@ def test_running_site(site: Site, name: str) -> None:
     assert "outside key" in explain("admin", "192.0.2.200", 80)
 
     loss, _backup = warning_texts(networks.apply({**options, **definition(name, SSH, exception)}))
-    assert f"my-web (drops {DENY_TEXT})" in loss
-    networks.undo(name)  # restores the deny rule, which the next undo removes
-    removal = " ".join(networks.undo(name)["changes"])
-    assert DENY_TEXT in removal
-    assert not GENERATED.search(removal), removal
+    assert f"group my-web: drops {DENY_TEXT}" in loss
+    restored = " ".join(networks.undo(name)["changes"])
+    assert DENY_TEXT in restored
+    assert not GENERATED.search(restored), restored
 
 
 def test_preview(name: str) -> None:

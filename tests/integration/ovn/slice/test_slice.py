@@ -291,7 +291,7 @@ def routed_neighbor(asked: Comparison) -> str:
     blue = network("blue")
     blue["subnets"]["web"]["outside"] = "routed"
     del blue["workloads"]["www"]["floating_ip"]
-    apply(asked.site, blue)
+    apply(asked.site, {**blue, "allow_interruptions": "www"})
     interface = asked.site.nb.row("Logical_Router_Port", ["name", "==", "blue-to-uplink"])["networks"]
     return interface.partition("/")[0]
 
@@ -307,7 +307,8 @@ def test_route_to_the_router_of_a_neighbor(asked: Comparison) -> None:
 @pytest.mark.slow
 def test_offline_backend_of_a_neighbor(asked: Comparison) -> None:
     """Its address is also that of the own database."""
-    apply(asked.site, {**network("blue"), "load_balancers": {"data": {"port": 5432, "to": {"group": "db"}}}})
+    balancers = {"data": {"port": 5432, "to": {"group": "db"}}}
+    apply(asked.site, {**network("blue"), "load_balancers": balancers, "allow_interruptions": "www"})
     bind_ports(asked.site)
     (updated,) = asked.site.sb.transact(
         {"op": "update", "table": "Service_Monitor", "where": [], "row": {"status": "offline"}}
