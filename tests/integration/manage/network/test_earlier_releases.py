@@ -34,6 +34,15 @@ def named_rows(lab: Lab) -> set[tuple[str, str]]:
     return names
 
 
+def port(definition: dict[str, Any]) -> None:
+    """Follow the porting notes."""
+    for subnet in definition["subnets"].values():
+        subnet.setdefault("groups", [])
+    for rule in definition.get("security_groups", {}).get("web", ()):
+        if "except" in rule:
+            rule["except"] = [rule["except"], "fd00:9::/64"]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("commit", ["84bb8c02", "98548c96", "94691045"])
 def test_applying_the_same_definition(directory: Path, commit: str) -> None:
@@ -56,10 +65,8 @@ def test_applying_the_same_definition(directory: Path, commit: str) -> None:
 
         echo("before")
         names = named_rows(lab)
-        for rule in networks[0]["definition"]["security_groups"]["web"]:
-            if "except" in rule:  # the porting step for an exception in one IP version
-                rule["except"] = [rule["except"], "fd00:9::/64"]
         for network in networks:
+            port(network["definition"])
             result = lab.apply(network["definition"])
             # Without hashes, the generated rules that this release replaces are announced.
             warnings = warning_texts(result, without=("network_loss", "backup_written"))
