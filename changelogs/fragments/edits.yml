@@ -19,3 +19,4 @@ bugfixes:
     network, topology, and the apply and undo playbooks - an address that moves to another workload or network is reached there without a gratuitous ARP. The
     task deletes the outdated ``MAC_Binding`` rows from the Southbound.
   - from OVN 25.09, a change of a NAT rule or load balancer no longer stops the periodic IPv6 advertisements of its router.
+  - network - Workloads reach the new floating IP of a backend that has connected to itself through the router's address.

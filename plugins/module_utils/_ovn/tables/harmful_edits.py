@@ -14,16 +14,18 @@ from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.schema import Schema
+from ..marks import LOAD_BALANCER, WORKLOAD
 from .releases import lacks
 
 
 class HarmfulEdit(NamedTuple):
     """A change of one key in `options`.
 
-    :param since: the first release with the bug.
+    :param since: the first release with the bug; empty for all.
     :param until: the last release with the bug; empty if no release has a fix.
     :param is_harmful: gets the old and the new value. A missing key has an empty string.
     :param effect: what the edit would cause, for messages.
+    :param marks: the row needs one of these keys in `external_ids`; empty for all rows.
     """
 
     table: str
@@ -32,6 +34,7 @@ class HarmfulEdit(NamedTuple):
     until: str
     is_harmful: Callable[[str, str], bool]
     effect: str
+    marks: tuple[str, ...] = ()
 
 
 def _is_one_ipv4_address(value: str) -> bool:
@@ -42,7 +45,14 @@ def _is_no_longer_one_ipv4_address(old: str, new: str) -> bool:
     return _is_one_ipv4_address(old) and not _is_one_ipv4_address(new)
 
 
+def _is_added(old: str, new: str) -> bool:
+    return bool(new) and not old
+
+
 HARMFUL_EDITS = (
+    # The flows that a backend has learned for its earlier hairpin source, the router's address, stay as long as the
+    # row. They would catch its replies to the workloads that connect to its new floating IP.
+    HarmfulEdit("Load_Balancer", "hairpin_snat_ip", "", "", _is_added, "keep stale flows", (WORKLOAD, LOAD_BALANCER)),
     # ovn-northd keeps the value only if it is one IPv4 address. It frees the old value without clearing the pointer,
     # and frees it again at the next change of the row (abbc272ac).
     HarmfulEdit("Load_Balancer", "hairpin_snat_ip", "25.09", "", _is_no_longer_one_ipv4_address, "crash ovn-northd"),
@@ -64,6 +74,8 @@ def harmful_edit(
         return None
     for edit in HARMFUL_EDITS:
         if edit.table != table or lacks(schema.name, edit.since, edit.until, schema.version):
+            continue
+        if edit.marks and before.get("external_ids", {}).keys().isdisjoint(edit.marks):
             continue
         if edit.is_harmful(before["options"].get(edit.key, ""), after["options"].get(edit.key, "")):
             return edit

@@ -71,6 +71,10 @@ def test_fixed_edits(directory: Path, release: str, seed: int) -> None:
     assert_agreement_after_edits(directory, release, seed)
 
 
+def test_floating_ip_for_a_backend_that_has_connected_to_itself(directory: Path) -> None:
+    assert_agreement_after_edits(directory, list(suites())[-1], 7004)
+
+
 @pytest.mark.nightly
 @pytest.mark.parametrize("seed", NEW_SEEDS)
 @pytest.mark.parametrize("release", suites())
