@@ -72,5 +72,7 @@ def test_applying_the_same_definition(directory: Path, commit: str) -> None:
             warnings = warning_texts(result, without=("network_loss", "backup_written"))
             assert (result["addresses"], warnings) == (network["addresses"], [])
         echo("after")
-        assert named_rows(lab) == names
+        # A copy replaces a load balancer that gets a source for hairpins.
+        copies = {row["name"] for row in lab.site.nb.rows("Load_Balancer") if "hairpin_snat_ip" in str(row["options"])}
+        assert {name for name, _uuid in named_rows(lab) ^ names} <= copies
         assert not any(lab.apply(network["definition"])["changed"] for network in networks)
