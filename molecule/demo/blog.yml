@@ -1,6 +1,6 @@
 ---
 name: blog
-uplink: {network: public, gateway: 203.0.113.254/24, addresses: 203.0.113.100-203.0.113.199, dns: []}
+uplink: {network: public, gateway: 203.0.113.254/24, addresses: 203.0.113.100-203.0.113.199, dns: [], chassis: [h1, h2]}
 subnets:
   www: {cidr: 10.30.1.0/24}
   sql: {cidr: 10.30.2.0/24}
