@@ -10,8 +10,8 @@ breaking_changes:
     ``accept_warnings`` if all chassis run 24.03.8, 25.03.3, 25.09.3 or a later update.
 bugfixes:
   - >-
-    network, topology, load_balancer and row - ``ovn-northd`` 25.09 and later no longer crashes after a load balancer has lost its ``hairpin_snat_ip``, as when a
-    workload with a ``forward`` loses its floating IP. If you have made such a change with an earlier release, restart ``ovn-northd`` once.
+    network, topology, load_balancer and row - ``ovn-northd`` 25.09 and later no longer crashes after a load balancer has lost its ``hairpin_snat_ip``, as when
+    a workload with a ``forward`` loses its floating IP. If you have made such a change with an earlier release, restart ``ovn-northd`` once.
   - >-
     network - a router port keeps its MAC address when its IP address changes. Before, other networks on the uplink lost its floating IPs after a change of
     ``uplink.address``.

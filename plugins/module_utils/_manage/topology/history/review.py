@@ -94,9 +94,7 @@ def _check_repository(plan: TreePlan, request: ChangeRequest) -> list[Diagnostic
         remedy = "choose another name. To move it here, first apply it once without a change"
         effect = "this task takes it over"
     else:
-        remedy = (
-            'change it there, or use another name. To take it out, delete its directory, and set repository to ""'
-        )
+        remedy = 'change it there, or use another name. To take it out, delete its directory, and set repository to ""'
         effect = "the next apply reverts this change"
     if plan.ownership.only and plan.changes:
         raise Conflict(problem, option="repository", remedy=f"{remedy}. {TO_CONFIRM}", object=owner)
