@@ -4,7 +4,7 @@ breaking_changes:
     document of the ``security_groups`` or ``kubernetes_objects`` filter for the ports of another owner.
   - network, topology, apply - ``only_own`` no longer refuses changes to rows without an owner, unless Neutron, ovn-kubernetes, Incus or LXD has marked them.
     To keep other tasks away from such rows, give them an owner with ``adopt``.
-  - network, topology - A task cannot change an owner that belongs to a repository. Change it in the repository, or set ``repository`` to an empty string to
+  - network, topology - A task cannot edit an owner that belongs to a repository. Change it in the repository, or set ``repository`` to an empty string to
     take it out.
   - network, topology - ``protect_running`` defaults to ``true``, and also covers the ports of topology documents. Confirm a lasting interruption with
     ``allow_interruptions``, or set ``protect_running=false`` in a test lab. The warning ``prune_removes_running_ports`` is gone; accept ``interruption``

@@ -69,8 +69,8 @@ options:
       - Name of the repository that contains the owner's document. The C(apply) playbook sets this option, so that the
         C(drift) playbook can detect an owner whose directory was deleted.
       - If a repository is recorded for the owner, a task that omits this option or names another repository cannot
-        change the owner's rows; see O(only_own). Rollbacks are always possible. A task without a change moves the owner
-        to its repository, with a warning.
+        change the owner's rows; see O(only_own). A task can still roll back a change or remove all rows. A task
+        without a change moves the owner to its repository, with a warning.
       - The name is stored in the Northbound for as long as the owner has rows. If the playbook no longer manages the
         owner, pass an empty string to remove the name.
     type: str

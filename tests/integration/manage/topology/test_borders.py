@@ -301,8 +301,10 @@ def test_repository_of_an_owner(bench: Bench, site: Networks) -> None:
         return dict(bench.module("topology_owner_info", {})["repositories"])
 
     assert not site.apply({**PAY, "repository": "networks"})["changed"]
-    for change in (team("pay"), {"name": "pay", "state": "absent"}):
+    removal = {"name": "pay", "state": "absent"}
+    for change in (team("pay"), {**removal, "repository": "other"}):
         site.refused(change, 'belongs to the repository "networks"', "set only_own to false")
+    site.apply(removal, check=True, warns="the next apply reverts this change")
     site.apply(team("pay", only_own=False), warns="the next apply reverts this change")
     site.apply(team("web", repository="networks"))
     assert repositories() == {"pay": "networks", "web": "networks"}

@@ -96,7 +96,8 @@ def _check_repository(plan: TreePlan, request: ChangeRequest) -> list[Diagnostic
     else:
         remedy = 'change it there, or use another name. To take it out, delete its directory, and set repository to ""'
         effect = "the next apply reverts this change"
-    if plan.ownership.only and plan.changes:
+    is_removal_by_task = plan.ownership.removes_all and not request.repository
+    if plan.ownership.only and plan.changes and not is_removal_by_task:
         raise Conflict(problem, option="repository", remedy=f"{remedy}. {TO_CONFIRM}", object=owner)
     if not plan.changes and not request.repository:
         return []
