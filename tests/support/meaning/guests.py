@@ -48,6 +48,12 @@ class Interface(NamedTuple):
     vlan: int | None = None
 
 
+def _address_command(address: str, device: str) -> str:
+    """Without `nodad`, an IPv6 address cannot be bound for a moment, even if the device skips the detection."""
+    command = f"address add {address} dev {device}"
+    return f"{command} nodad" if ":" in address else command
+
+
 class Guest:
     """A network namespace that listens on `PORTS` at each of its addresses, with TCP and UDP."""
 
@@ -64,7 +70,7 @@ class Guest:
         for device, mac, addresses, _bridge, _vlan in interfaces:
             script.append(f"ip link add {device} up type veth peer {device} address {mac} netns {name}")
             commands.append(f"link set {device} up")
-            commands += [f"address add {address} dev {device}" for address in addresses]
+            commands += [_address_command(address, device) for address in addresses]
         host.run("sh", "-ec", "\n".join(script))
         self.configure(commands)
         for interface in interfaces:
@@ -112,7 +118,7 @@ class Guest:
 
     def add_address(self, address: Address, device: str) -> None:
         """Add a further address. It is not the source of packets unless a socket is bound to it."""
-        self.configure([f"address add {address} dev {device} preferred_lft 0"])
+        self.configure([f"{_address_command(str(address), device)} preferred_lft 0"])
         self.listen(address)
 
     def remove_address(self, address: Address) -> None:

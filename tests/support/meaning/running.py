@@ -17,7 +17,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from ansible_collections.northbound.ovn.tests.support.meaning.clients import Client, Clients
-from ansible_collections.northbound.ovn.tests.support.meaning.connections import name_of
+from ansible_collections.northbound.ovn.tests.support.meaning.connections import name_of, sources_of
 from ansible_collections.northbound.ovn.tests.support.meaning.edits import Editor
 from ansible_collections.northbound.ovn.tests.support.meaning.guests import Guests
 from ansible_collections.northbound.ovn.tests.support.meaning.model import (
@@ -243,6 +243,7 @@ def _path_of(site: Site, earlier: Connection, server: str) -> tuple[object, ...]
         (route,) = [route for route in site.routes(connection) if route.receiver is receiver]
         ends = [end for end in (sender, receiver) if end]
         path: list[object] = [route.at_receiver.seen, *((end.mac, end.own, end.groups) for end in ends)]
+        path += [connection.source in sources_of(end) for end in ends]  # the address can move to the receiver
         if receiver and route.is_hairpin:
             path += _listeners_of(receiver)
         is_public = any(connection.destination in network.public_addresses for network in site.networks.values())
