@@ -37,7 +37,7 @@ SubnetKeys:
   physical: [segment]
   vlan: [segment]
   link_local: []
-  groups: [sources]
+  groups: []
   dhcp: [has_dhcp]
 WorkloadKeys:
   subnet: [addresses]
@@ -94,7 +94,7 @@ RuleKeys:
   name: []
   comment: []
 UnmatchedKeys:
-  action: [sources]
+  action: []
   log: []
   rate: []
 PeerKeys:
