@@ -45,7 +45,7 @@ def _assignment(name: str, value: str | Sequence[str]) -> str:
 
 
 def _literal(text: str) -> Any:
-    """Mark a text that could be a template."""
+    """Mark a string that could be a template."""
     if "{" in text or text.startswith("#jinja2:"):
         return {"__ansible_unsafe": text}
     return text

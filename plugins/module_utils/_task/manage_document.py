@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from dataclasses import replace
 from functools import partial
-from typing import Any, Optional
+from typing import TYPE_CHECKING, Any, Optional
 
 from ansible.module_utils.basic import AnsibleModule
 
@@ -39,6 +39,9 @@ from .document_file import read
 from .match_options import checked_matches
 from .module import BACKUP_DIR, northbound, southbound
 from .warning_module import warn
+
+if TYPE_CHECKING:
+    from .._manage.network.changes.rows import PlannedRows
 
 _GUARDS = ("digest", "site", "prune_limit", "only_own", "protect_running")  # an empty variable must not turn them off
 
@@ -86,8 +89,7 @@ def request_of(module: AnsibleModule, owner: Optional[str]) -> ChangeRequest:
         backs_up_parts=bool(params["backup"]),
         repository=params["repository"],
         gate=module.gate,
-        summarize=summarize_change,
-        find_interruptions=partial(interruptions_of_network, params),
+        describe=partial(describe_change, params),
         may_interrupt=allowed_interruptions(params),
     )
 
@@ -110,28 +112,34 @@ def recorded(module: AnsibleModule, request: ChangeRequest) -> Iterator[Record]:
     warn(module, _interruption_warnings(record))
 
 
-def summarize_change(client: Client, plan: TreePlan, in_repository: bool = False) -> Summary:
+def describe_change(
+    params: dict[str, Any], client: Client, plan: TreePlan, in_repository: bool = False
+) -> tuple[Summary, list[Interruption]]:
+    """Return the summary of an owner's change, and the running workloads that it interrupts."""
+    if not plan.ownership.owner:
+        return Summary(), []
+    # A task without a change need not compile these.
+    from .._manage.network.changes.interruptions import find_interruptions
+    from .._manage.network.changes.rows import PlannedRows
+
+    rows = PlannedRows(client, plan)
+    summary = _summary(client, plan, rows, in_repository)
+    return summary, find_interruptions(client, partial(southbound, params), plan, rows)
+
+
+def _summary(client: Client, plan: TreePlan, rows: PlannedRows, in_repository: bool) -> Summary:
     """Describe a change, if the owner is a network, belongs to a repository, or has hashes from an earlier change."""
     ownership = plan.ownership
-    if not ownership.owner or not (ownership.prune or ownership.restored):
+    if not (ownership.prune or ownership.restored):
         return Summary()
-    from .._manage.topology.ownership.hashes import read_hash_row  # a task without a change need not compile these
+    from .._manage.topology.ownership.hashes import read_hash_row
 
-    stored = read_hash_row(client, ownership.owner)
+    stored = read_hash_row(client, str(ownership.owner))
     if not (ownership.derived or ownership.restored or in_repository or stored.hashes):
         return Summary()
     from .._manage.network.changes.summary import summarize
 
-    return summarize(client, plan, stored)
-
-
-def interruptions_of_network(params: dict[str, Any], client: Client, plan: TreePlan) -> list[Interruption]:
-    """Return the running workloads that a change interrupts, whatever kind of document makes it."""
-    if not plan.ownership.owner:
-        return []
-    from .._manage.network.changes.interruptions import find_interruptions
-
-    return find_interruptions(client, partial(southbound, params), plan)
+    return summarize(client, plan, rows, stored)
 
 
 def allowed_interruptions(params: dict[str, Any]) -> Optional[list[str]]:

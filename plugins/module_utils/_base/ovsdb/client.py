@@ -274,7 +274,7 @@ class Client:
             except ConnectionLost:
                 if time.monotonic() + pause + RETRY_MIN > self.deadline:
                     raise
-            time.sleep(pause)
+            time.sleep(pause)  # a server that keeps closing connections must not be flooded
             pause = min(2 * pause + RETRY_MIN, RETRY_MAX)
 
     def transact(self, operations: list[dict[str, Any]]) -> list[dict[str, Any]]:

@@ -77,7 +77,7 @@ def commit(
             if not again and lost is None:
                 raise
             if again and time.monotonic() < client.deadline:
-                time.sleep(random.uniform(0, PAUSE * tries))
+                time.sleep(random.uniform(0, PAUSE * tries))  # so that competing tasks do not collide again
                 continue
             doubt = "; a reply was lost, so the change may have been made: run the task again to check" if lost else ""
             raise Timeout(

@@ -97,14 +97,8 @@ def apply(
 
             replace_row(client, desired.entity.table, current.row.uuid, str(NEW), step.operations, step.guards)
         operations = [*step.guards, *step.operations, *acl_guards, logged(comment)]
-        if step.changed and not check:
-            from .recompute import recompute_operations
-
-            operations += recompute_operations(client, step.operations)
-        if step.changed and wait != "none":
-            from ..._ovn.southbound.wait import increment
-
-            operations += increment(client, wait)
+        if step.changed:
+            operations += _operations_for_northd(client, step, check, wait)
         return _Attempt(current, step, operations)
 
     def request(now: _Attempt) -> list[Operation]:
@@ -207,6 +201,20 @@ def _plan_checked(
 
         current.warnings += lookalike_warnings(client, desired, current)
     return current, step
+
+
+def _operations_for_northd(client: Client, step: Plan, check: bool, wait: str) -> list[Operation]:
+    """Return the operations that make ovn-northd recompute its flows if it must, and report when it is done."""
+    operations: list[Operation] = []
+    if not check:
+        from .recompute import recompute_operations
+
+        operations += recompute_operations(client, step.operations)
+    if wait != "none":
+        from ..._ovn.southbound.wait import increment
+
+        operations += increment(client, wait)
+    return operations
 
 
 def _add_advice(client: Client, desired: Desired, step: Plan, current: Current) -> None:

@@ -112,7 +112,6 @@ class SitePlan:
     repository: Optional[str] = None
     repositories: dict[str, str] = field(default_factory=dict)
     sources: dict[str, Source] = field(default_factory=dict)
-    # Only from `compare`:
     foreign_rules: list[ForeignRule] = field(default_factory=list)
     # Only from `review`:
     undone: dict[str, UndoneChange] = field(default_factory=dict)

@@ -40,7 +40,7 @@ from ..._manage.topology.history.last_change import last_change
 from ..._manage.topology.history.request import ChangeRequest
 from ..._manage.topology.ownership.source import Source
 from ..document_file import read
-from ..manage_document import interruptions_of_network, journal_of_site, summarize_change
+from ..manage_document import describe_change, journal_of_site
 from ..manage_network import chassis_of_site
 from ..module import southbound, southbound_queries
 from ..sandbox_change import PlannedChange
@@ -152,8 +152,7 @@ class RepositoryTask:
             source=None if document.undone else Source.parse(self.params["sources"].get(document.owner, {})),
             undone=document.undone,
             gate=None if self.params["step"] == "compare" else partial(self._gate, document.owner),
-            summarize=partial(summarize_change, in_repository=True),
-            find_interruptions=partial(interruptions_of_network, self.params),
+            describe=partial(describe_change, self.params, in_repository=True),
         )
 
     def _gate(self, owner: str, warnings: Sequence[Diagnostic]) -> None:

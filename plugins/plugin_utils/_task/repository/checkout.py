@@ -162,23 +162,28 @@ class TrackedDirectory(OwnerDirectory):
         """Later commits can have changed other values."""
         if self.is_at(source):
             return True
-        if source.checkout or before.checkout or not self._has(source.commit) or not self._has(before.commit):
+        change = self._change_between(before, source)
+        if source.checkout or not change:
             return False
-        version = self._versions.at(source.commit)
-        change = self._versions.changes(self._versions.at(before.commit), version)
-        return bool(change) and change.isdisjoint(self._versions.changes(version, self._versions.current))
+        return change.isdisjoint(self._versions.changes(self._versions.at(source.commit), self._versions.current))
 
     def has_reverted(self, source: Source, before: Optional[Source]) -> bool:
         """If the directory has the change nevertheless, someone has committed it again."""
-        if before is None or before.checkout or not self._has(source.commit) or not self._has(before.commit):
+        change = self._change_between(before, source)
+        if not change:
             return False
         version = self._versions.at(source.commit)
-        change = self._versions.changes(self._versions.at(before.commit), version)
         for later in self._versions.commits(f"{source.commit}..{self._head}", _MOST_COMMITS):
             is_descendant = self._git.is_ancestor(source.commit, later)
             if is_descendant and change & self._versions.changes(version, self._versions.at(later)):
                 return True
         return False
+
+    def _change_between(self, before: Optional[Source], source: Source) -> set[str]:
+        """Return the values that differ between two commits; none if this history lacks one of them."""
+        if before is None or before.checkout or not self._has(source.commit) or not self._has(before.commit):
+            return set()
+        return self._versions.changes(self._versions.at(before.commit), self._versions.at(source.commit))
 
     def has_seen(self, source: Source) -> Seen:
         """It also counts if it has been committed, amended, rebased or squashed since."""

@@ -22,6 +22,7 @@ from ...._ovn.network.records import NO_ROUTER, OFF, PortForward, SubnetRecord, 
 from ...._ovn.network.rows import PORTS
 from ...._ovn.network.rule_records import EndKind
 from ...._ovn.network.stored import StoredNetwork
+from ...topology.history.interruption import effect_of_exclusion, is_excluded
 from ..definition.phrases import forward_texts
 from ..generate.peer_snat import public_addresses
 
@@ -217,10 +218,8 @@ def _offline(old: GuestState, new: GuestState, host: Collection[str]) -> Iterato
     if old.port != new.port:
         effect = f"its port becomes {new.port}, so it is offline until you attach it again"
         yield Disruption("port", effect, f"add `port: {old.port}`")
-    if host and new.chassis not in ((), old.chassis) and set(host).isdisjoint(new.chassis):
-        yield Disruption(
-            "chassis", f"only {', '.join(new.chassis)} may run it, so it is offline until you move it there"
-        )
+    if new.chassis != old.chassis and is_excluded(host, new.chassis):
+        yield Disruption("chassis", effect_of_exclusion(new.chassis))
     if old.mac != new.mac:
         effect = f"its MAC address becomes {new.mac}, so it is offline until its interface has that address"
         yield Disruption("mac", effect, f'set `mac: "{old.mac}"`')

@@ -16,16 +16,15 @@ from ...._base.text import printable
 from ...._ovn.network.records import Texts, Topic
 from ...._ovn.network.row_marks import subnet_marks
 from ...._ovn.network.rows import PORTS, SWITCHES, marked_by
-from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.southbound.read import native_rows
-from ...topology.history.interruption import Interruption
+from ...topology.history.interruption import Interruption, is_excluded
 from ...topology.history.port_losses import port_losses
 from ...topology.planner.plan import TreePlan
 from ..allocation.chassis import read_chassis
 from ..definition.phrases import natural_order
 from .compare import compare_records
 from .disruptions import Afterwards, Disruption, GuestStates, disruptions
-from .rows import read_before_and_after
+from .rows import PlannedRows
 
 _BOUND = Select("Port_Binding", (("chassis", "!=", ["set", []]),), ("logical_port", "chassis"))
 _CHASSIS = Select("Chassis", (), ("_uuid", "name", "hostname"))
@@ -34,10 +33,12 @@ _REMOVED = Disruption(
 )
 
 
-def find_interruptions(client: Client, southbound: Callable[[], Client], plan: TreePlan) -> list[Interruption]:
+def find_interruptions(
+    client: Client, southbound: Callable[[], Client], plan: TreePlan, rows: PlannedRows
+) -> list[Interruption]:
     """Return the interruptions of a plan that has not been written yet."""
     site = _RunningSite(southbound)
-    interruptions = [*_of_workloads(client, site, plan), *_of_other_ports(client, site, plan)]
+    interruptions = [*_of_workloads(client, site, plan, rows), *_of_other_ports(client, site, plan)]
     if plan.ownership.removes_all:
         return [entry._replace(guarded=False) for entry in interruptions]
     return interruptions
@@ -70,7 +71,7 @@ class _RunningSite:
         return None
 
 
-def _of_workloads(client: Client, site: _RunningSite, plan: TreePlan) -> Iterator[Interruption]:
+def _of_workloads(client: Client, site: _RunningSite, plan: TreePlan, rows: PlannedRows) -> Iterator[Interruption]:
     network = str(plan.ownership.owner)
     if not _has_subnets(client, network):
         return
@@ -79,7 +80,7 @@ def _of_workloads(client: Client, site: _RunningSite, plan: TreePlan) -> Iterato
     if not hosts:
         return
 
-    before, after = map(StoredNetwork, read_before_and_after(client, network, plan.operations))
+    before, after = rows.networks
     changes = compare_records(before.records, after.records)
     new_names = {change.old_name: change.name for change in changes if change.topic is Topic.WORKLOAD}
     running = [old for old in before.workloads.values() if old.port in hosts and old.subnet in before.subnets]
@@ -110,7 +111,7 @@ def _of_other_ports(client: Client, site: _RunningSite, plan: TreePlan) -> Itera
         host = hosts.get(loss.port)
         if host is None:
             continue
-        if loss.chassis and (not host or not set(host).isdisjoint(loss.chassis)):
+        if loss.chassis and not is_excluded(host, loss.chassis):
             continue
         yield Interruption(
             network=str(plan.ownership.owner),

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Optional
+from functools import cached_property
 
 from ...._base.ovsdb.changes import Changes, Operation, uuids_in
 from ...._base.ovsdb.client import Client
@@ -14,9 +14,12 @@ from ...._base.ovsdb.query import Query, including
 from ...._base.ovsdb.view import View
 from ...._ovn.network.row_marks import subnet_marks, uplink_marks
 from ...._ovn.network.rows import NetworkRow, NetworkRows
+from ...._ovn.network.stored import StoredNetwork
 from ...._ovn.tables.columns import OWNER_KEY
 from ...rows.result import identity_label, options
 from ...topology.document.kinds import BY_TABLE
+from ...topology.document.nodes import walk
+from ...topology.planner.plan import TreePlan
 
 
 def label_of(row: NetworkRow) -> str:
@@ -43,23 +46,42 @@ def has_marks_of_a_network(client: Client, owner: str, operations: list[Operatio
     return False
 
 
-def read_before_and_after(
-    client: Client, network: str, operations: list[Operation], also: Optional[Mapping[str, list[str]]] = None
-) -> tuple[NetworkRows, NetworkRows]:
-    """Return the rows of an owner before and after some operations, which must not have been sent yet.
+class PlannedRows:
+    """The rows of an owner before and after a plan that has not been written yet. They are read when first needed."""
 
-    :param also: the uuids of further rows, by table.
-    """
-    changes = Changes(client.schema, operations)
-    after = View(client, {table: _columns(table) for table in BY_TABLE}, changes)
-    before = after.before()
-    old_rows = _own_and_written(before, network, changes)
-    new_rows = _own_and_written(after, network, changes)
-    attached = _attached_uuids([*old_rows.values(), *new_rows.values()])
-    for uuids in (attached, also or {}):
-        old_rows.update(_get(before, uuids))
-        new_rows.update(_get(after, uuids))
-    return _with_children(before, network, old_rows), _with_children(after, network, new_rows)
+    def __init__(self, client: Client, plan: TreePlan) -> None:
+        self._client = client
+        self._plan = plan
+
+    @cached_property
+    def before_and_after(self) -> tuple[NetworkRows, NetworkRows]:
+        """The owner's rows, those of others that its document names, and those that are attached to its switches."""
+        owner = str(self._plan.ownership.owner)
+        changes = Changes(self._client.schema, self._plan.operations)
+        after = View(self._client, {table: _columns(table) for table in BY_TABLE}, changes)
+        before = after.before()
+        old_rows = _own_and_written(before, owner, changes)
+        new_rows = _own_and_written(after, owner, changes)
+        attached = _attached_uuids([*old_rows.values(), *new_rows.values()])
+        for uuids in (attached, _rows_of_others(self._plan)):
+            old_rows.update(_get(before, uuids))
+            new_rows.update(_get(after, uuids))
+        return _with_children(before, owner, old_rows), _with_children(after, owner, new_rows)
+
+    @cached_property
+    def networks(self) -> tuple[StoredNetwork, StoredNetwork]:
+        """The same rows, as the network before and after the plan."""
+        before, after = self.before_and_after
+        return StoredNetwork(before), StoredNetwork(after)
+
+
+def _rows_of_others(plan: TreePlan) -> dict[str, list[str]]:
+    """Return the uuids of the document's existing rows that lack the owner's mark, by table."""
+    uuids: dict[str, list[str]] = {}
+    for node in walk(plan.document):
+        if node.row and not (node.own and node.kind.has_owner):
+            uuids.setdefault(node.kind.entity.table, []).append(node.row.uuid)
+    return uuids
 
 
 def _owned(table: str, owner: str) -> Query:

@@ -24,7 +24,6 @@ from ...._base.ovsdb.schema import Schema
 from ...._base.text import printable
 from ...._ovn.network.rows import NetworkRows
 from ...._ovn.network.stored import StoredNetwork
-from ...topology.document.nodes import walk
 from ...topology.history.summary import Summary
 from ...topology.ownership.hashes import Hashes, HashRow
 from ...topology.planner.plan import TreePlan
@@ -37,11 +36,11 @@ from .other_rows import for_display, without_side_effects
 from .peer_cells import PeerCells
 from .row_changes import ChangedRow, RowComparer
 from .row_lines import row_lines
-from .rows import has_marks_of_a_network, label_of, read_before_and_after
+from .rows import PlannedRows, has_marks_of_a_network, label_of
 from .written_cells import hashes_after
 
 
-def summarize(client: Client, plan: TreePlan, stored: HashRow) -> Summary:
+def summarize(client: Client, plan: TreePlan, rows: PlannedRows, stored: HashRow) -> Summary:
     """Describe a plan that has not been written yet."""
     ownership = plan.ownership
     owner = str(ownership.owner)
@@ -51,7 +50,7 @@ def summarize(client: Client, plan: TreePlan, stored: HashRow) -> Summary:
         if not is_network:
             return Summary(operations=stored.operations(_restored_hashes(plan)))
 
-    before, after = read_before_and_after(client, owner, plan.operations, _rows_of_others(plan))
+    before, after = rows.before_and_after
     if ownership.restored:
         hashes = _restored_hashes(plan)
     elif plan.empties_owner:
@@ -62,7 +61,7 @@ def summarize(client: Client, plan: TreePlan, stored: HashRow) -> Summary:
 
     lines = []
     if is_network:
-        old, new = StoredNetwork(before), StoredNetwork(after)
+        old, new = rows.networks
         changes = list(map(PeerCells(old, new).with_causes, changes))
         lines = _lines(client.schema, plan, old, new, changes)
     operations = stored.operations(hashes)
@@ -81,15 +80,6 @@ def _restored_hashes(plan: TreePlan) -> Optional[Hashes]:
     if restored and restored.hashes and plan.ownership.exact and not plan.empties_owner:
         return Hashes(restored.hashes)
     return None
-
-
-def _rows_of_others(plan: TreePlan) -> dict[str, list[str]]:
-    """Return the uuids of the document's existing rows that lack the owner's mark, by table."""
-    uuids: dict[str, list[str]] = {}
-    for node in walk(plan.document):
-        if node.row and not (node.own and node.kind.has_owner):
-            uuids.setdefault(node.kind.entity.table, []).append(node.row.uuid)
-    return uuids
 
 
 def _row_changes(

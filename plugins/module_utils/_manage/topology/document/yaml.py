@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from typing import Any
 
 with contextlib.suppress(ImportError):  # the module reports a missing library when it needs it
-    import yaml  # type: ignore[import-untyped]
+    import yaml
 
 from ...._base.repeated_keys import RepeatedKey, same
 from ...rows.typed import WrittenFloat, WrittenInt, number

@@ -14,14 +14,14 @@ from dataclasses import dataclass
 from typing import Any, Optional
 
 with contextlib.suppress(ImportError):  # the module reports a missing library when it needs it
-    import yaml  # type: ignore[import-untyped]
+    import yaml
 
 from ...._base.errors import InvalidValue
 
 _DEEPEST = 100  # lists and dictionaries inside each other
 _MOST = 1_000_000  # values that the aliases of a document stand for
 _RATIO = 100  # or values for each list and dictionary that is written
-_CHARACTERS = 32  # of a text, which count as one value
+_CHARACTERS = 32  # of a string, which count as one value
 
 
 @dataclass

@@ -63,6 +63,16 @@ def interruption_lines(interruptions: Sequence[Interruption]) -> list[str]:
     return [heading, *(f"  {', '.join(names)}: {message}" for message, names in by_message.items())]
 
 
+def is_excluded(host: Collection[str], requested: Collection[str]) -> bool:
+    """Whether a port's `requested-chassis` is known to exclude the chassis with this name and hostname."""
+    return bool(host) and bool(requested) and set(host).isdisjoint(requested)
+
+
+def effect_of_exclusion(requested: Collection[str]) -> str:
+    """Say what happens to a port that runs on a chassis that it no longer requests."""
+    return f"only {', '.join(requested)} may run it, so it is offline until you move it there"
+
+
 def confirmation(interruptions: Sequence[Interruption]) -> str:
     """Return the value of `allow_interruptions` that accepts them."""
     names = dict.fromkeys(f"{entry.network}/{entry.workload}" for entry in interruptions if entry.guarded)

@@ -16,6 +16,7 @@ from ...._base.ovsdb.view import Row, View
 from ...._ovn.network.row_marks import workload_name
 from ...._ovn.network.rows import PORTS, ROUTER_PORTS, SWITCHES
 from ..planner.plan import TreePlan
+from .interruption import effect_of_exclusion
 
 _COLUMNS = {
     PORTS: ("name", "type", "up", "addresses", "dynamic_addresses", "options", "tag_request", "external_ids"),
@@ -106,8 +107,7 @@ def _loss(port: Row, code: str, effect: str) -> PortLoss:
 def _changes_of_port(old: Row, new: Row) -> Iterator[PortLoss]:
     chassis = _requested_chassis(new)
     if chassis not in ((), _requested_chassis(old)):
-        effect = f"only {', '.join(chassis)} may run it, so it is offline until you move it there"
-        yield _loss(old, "chassis", effect)._replace(chassis=chassis)
+        yield _loss(old, "chassis", effect_of_exclusion(chassis))._replace(chassis=chassis)
     if any("dynamic" in entry or entry == "unknown" for entry in new.addresses):
         return
     entries = [*old.addresses, old.dynamic_addresses]
@@ -131,7 +131,7 @@ def _gateways(switch: Row) -> set[str]:
 
 
 def _segments(switch: Row) -> set[str]:
-    """Return the physical networks at a switch, in words."""
+    """Describe the physical networks and VLANs at a switch."""
     segments = set()
     for port in switch.ports:
         if port.type == "localnet":

@@ -34,7 +34,7 @@ class Record:
     """
 
     def __init__(self, request: Optional[ChangeRequest] = None) -> None:
-        self.request = request or ChangeRequest()
+        self.request = request or ChangeRequest(is_trial=True)
         self.id = f"{datetime.now(timezone.utc):%Y%m%dT%H%M%S.%fZ}-{os.urandom(4).hex()}"
         self.user = self.request.user or invoking_user()
         self.reviewed = Review()

@@ -27,7 +27,8 @@ LONGEST = {"user": 200, "comment": 1000, "repository": 200}
 class ChangeRequest:
     """The options of one task for one owner.
 
-    :param task: names the module and the owner in the log of the database; empty for a trial that is never written.
+    :param task: names the module and the owner in the log of the database.
+    :param is_trial: the change is only planned, to compare or test it, so it may concern any repository's owner.
     :param user: empty for the user who runs the task.
     :param reviewed: the digest that the change must have.
     :param backups: where the backup goes; `None` for none.
@@ -37,13 +38,13 @@ class ChangeRequest:
     :param undone: the id of the change that this one rolls back. It must still be the owner's last one.
     :param run: identifies the changes of several owners that are written together.
     :param gate: gets the warnings about the change before it is written. Nothing stops the restore of a backup.
-    :param summarize: describes a plan in the user's words.
-    :param find_interruptions: returns the running workloads that a plan interrupts.
+    :param describe: returns the summary of a plan, and the running workloads that it interrupts.
     :param may_interrupt: the only workloads that the change may interrupt; `None` for no limit.
     :param checks_unchanged: whether to look for address conflicts if the plan has no change.
     """
 
     task: str = ""
+    is_trial: bool = False
     user: str = ""
     comment: str = ""
     reviewed: Optional[str] = None
@@ -54,8 +55,7 @@ class ChangeRequest:
     undone: Optional[str] = None
     run: Optional[str] = None
     gate: Optional[Gate] = None
-    summarize: Optional[Callable[[Client, TreePlan], Summary]] = None
-    find_interruptions: Optional[Callable[[Client, TreePlan], list[Interruption]]] = None
+    describe: Optional[Callable[[Client, TreePlan], tuple[Summary, list[Interruption]]]] = None
     may_interrupt: Optional[Collection[str]] = None
     checks_unchanged: bool = True
 

@@ -45,8 +45,10 @@ def review_plan(client: Client, plan: TreePlan, request: ChangeRequest) -> Revie
 
     if request.gate and not plan.ownership.restored:
         request.gate([*plan.effects, *plan.current.warnings, *warnings])
-    summary = request.summarize(client, plan) if request.summarize else Summary()
-    interruptions = request.find_interruptions(client, plan) if request.find_interruptions else []
+    if request.describe is None:
+        return Review(its_digest, warnings=warnings)
+
+    summary, interruptions = request.describe(client, plan)
     if summary.is_repair:  # no edit causes them. A workload that another task has added is still guarded
         interruptions = [entry._replace(guarded=entry.guarded and not entry.port) for entry in interruptions]
     _check_interruptions(interruptions, request)
@@ -86,7 +88,7 @@ def _check_repository(plan: TreePlan, request: ChangeRequest) -> list[Diagnostic
     """Keep a task and other repositories away from a repository's owner. Two teams may have chosen the same name."""
     owner = str(plan.ownership.owner)
     earlier = plan.journal.repository(owner)
-    if not request.task or plan.ownership.restored or earlier is None or request.repository in ("", earlier):
+    if request.is_trial or plan.ownership.restored or earlier is None or request.repository in ("", earlier):
         return []
     problem = f'the owner {owner} belongs to the repository "{earlier}"'
     if request.repository:
