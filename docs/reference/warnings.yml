@@ -295,7 +295,7 @@
       meaning: The security groups of a workload only drop or reject.
     groups_omitted:
       level: stop
-      meaning: A workload that is reachable from outside its network would lose its protection, because its `groups` key was deleted.
+      meaning: A workload would lose its protection, because its `groups` key was deleted.
     listener_unusable:
       level: inform
       meaning: The rules block a load balancer or forward for all clients, for clients that they seem to allow, or for only some backends.

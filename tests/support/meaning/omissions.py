@@ -109,10 +109,7 @@ class Omissions:
         if leaves_exposure_unsaid(site.networks[edited["name"]]):
             self._verdicts.add("deleted groups", False, f"{slip} is accepted, although a workload is exposed")
             return
-        opened = []
-        for arrival in self._opened(site):
-            if arrival.receiver in members and arrival.sender not in edited["workloads"]:
-                opened.append(arrival)
+        opened = [arrival for arrival in self._opened(site) if arrival.receiver in members]
         self._verdicts.add("deleted groups", not opened, f"{slip} opens {opened[:1]}")
 
     def _check(self, definition: Options) -> Result:

@@ -39,12 +39,30 @@ def network(subnet: Options, workloads: Options, **keys: Any) -> Options:
         ({"groups": ["all"]}, FLOATING, "no-telnet", {}),
         ({}, {"forward": {2222: 22}}, "db", {}),
         ({}, {}, "db", {"load_balancers": {"ssh": {"port": 22, "to": {"workloads": "vm"}}}}),
+        ({}, {}, "db", {}),
     ],
 )
 def test_deleted_groups_key(site: Networks, subnet: Options, workload: Options, group: str, keys: Options) -> None:
     site.apply(network(subnet, {"vm": {**workload, "groups": [group]}}, **keys))
     site.refused(network(subnet, {"vm": workload}, **keys), "groups_omitted", f"would leave {group}", "groups: []")
     assert site.apply(network(subnet, {"vm": {**workload, "groups": []}}, **keys))["changed"]
+
+
+@pytest.mark.parametrize(
+    ("of_guest", "of_others"),
+    [
+        ([{"direction": "egress", "to": "10.9.0.0/24", "action": "drop"}], []),
+        ([], [{"direction": "ingress", "from": {"group": "guest"}, "action": "drop"}]),
+    ],
+)
+def test_deleted_group_of_a_deny_rule(site: Networks, of_guest: list[Options], of_others: list[Options]) -> None:
+    rules = {"guest": of_guest, "open": [{"direction": "ingress"}, {"direction": "egress"}, *of_others]}
+
+    def with_guest(guest: Options) -> Options:
+        return {**network({"groups": ["open"]}, {"vm": guest, "other": {}}), "security_groups": rules}
+
+    site.apply(with_guest({"groups": ["guest"]}))
+    site.refused(with_guest({}), "groups_omitted", "would leave guest")
 
 
 def test_renamed_workload_without_its_groups(site: Networks) -> None:
@@ -56,7 +74,6 @@ def test_renamed_workload_without_its_groups(site: Networks) -> None:
 def test_edits_that_need_no_confirmation(site: Networks) -> None:
     site.apply(network({"groups": ["all"]}, {"a": {**FLOATING, "groups": ["db"]}, "b": FLOATING}))
     site.apply(network({"groups": ["all"]}, {"a": FLOATING, "b": FLOATING}))
-    site.apply(network({"groups": []}, {"a": FLOATING, "b": FLOATING, "inside": {"groups": ["db"]}}))
     site.apply(network({"groups": []}, {"a": FLOATING, "b": FLOATING, "inside": {}}))
 
 

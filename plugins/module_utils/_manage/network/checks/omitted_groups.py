@@ -1,11 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Stop a change that opens a workload to the outside only because its `groups` key is gone. Pure.
-
-The definition alone does not show this: it is valid if the subnet has `groups`, or if only forwards and load balancers
-lead to the workload.
-"""
+"""Stop a change that opens a workload only because its `groups` key is gone. Pure."""
 
 from __future__ import annotations
 
@@ -15,13 +11,13 @@ from typing import NamedTuple
 from ...._base.diagnostic import Diagnostic
 from ...._base.text import few
 from ...._ovn.network.records import WorkloadRecord
+from ...._ovn.network.rule_records import EndKind
 from ...._ovn.network.stored import StoredNetwork
-from ..definition.exposure import Exposure
-from ..definition.model import DesiredNetwork, Subnet, Workload
+from ..definition.model import DesiredNetwork, Workload
 
 
 class _Opened(NamedTuple):
-    """A workload that loses groups which have kept traffic out."""
+    """A workload that loses groups which have restricted its traffic."""
 
     workload: Workload
     before: WorkloadRecord
@@ -40,18 +36,17 @@ def omitted_groups(network: DesiredNetwork, stored: StoredNetwork) -> Iterator[D
             yield Diagnostic(
                 "groups_omitted",
                 key,
-                f"has no groups key, so it would leave {few(sorted(opened.lost))} and accept more connections from "
-                "outside the network",
+                f"has no groups key, so it would leave {few(sorted(opened.lost))} and be less restricted",
                 "restore its groups, or write groups: [] on the workload to remove them",
             )
 
 
 def _opened_workloads(network: DesiredNetwork, stored: StoredNetwork) -> Iterator[_Opened]:
-    candidates = [workload for workload in _reachable_workloads(network) if not workload.has_groups_key]
+    candidates = [workload for workload in network.workloads.values() if not workload.has_groups_key]
     if not candidates:
         return
     by_port = {record.port: record for record in stored.workloads.values()}
-    denying = {rule.group for rule in network.all_rules() if rule.denies and rule.is_ingress}
+    denying = _groups_of_deny_rules(network)
     for workload in candidates:
         before = stored.workloads.get(workload.name) or stored.workloads.get(workload.was or "")
         before = before or by_port.get(workload.port)
@@ -64,16 +59,14 @@ def _opened_workloads(network: DesiredNetwork, stored: StoredNetwork) -> Iterato
             yield _Opened(workload, before, lost)
 
 
-def _reachable_workloads(network: DesiredNetwork) -> Iterator[Workload]:
-    """Return the workloads that hosts outside the network can reach on at least one port."""
-    exposure = Exposure(network)
-    backends: set[str] = set()
-    for balancer in network.balancers:
-        if not isinstance(balancer.link, Subnet) or balancer.link.name in exposure.subnets:
-            backends.update(backend.name for backend in balancer.backends)
-    for workload in network.workloads.values():
-        if workload.name in backends or exposure.of_workload(workload):
-            yield workload
+def _groups_of_deny_rules(network: DesiredNetwork) -> set[str]:
+    """Return the groups that have a deny rule, or that one names as the other end."""
+    groups = set()
+    for rule in network.all_rules():
+        if rule.denies:
+            groups.add(rule.group)
+            groups.update(end.name for end in rule.record.ends if end.kind is EndKind.GROUP)
+    return groups
 
 
 def _is_edit_of_subnet(entries: list[_Opened], stored: StoredNetwork) -> bool:
