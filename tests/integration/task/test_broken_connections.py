@@ -87,8 +87,8 @@ _TIME = r"\d{4}-\d\d-\d\d[T ][\d:.]+"
 _DIGEST = r"[0-9a-f]{32}"  # it can depend on uuids
 
 
-def seeds(in_ci: int) -> list[Any]:
-    return [pytest.param(seed, marks=() if seed < in_ci else pytest.mark.nightly) for seed in SEEDS]
+def seeds() -> list[Any]:
+    return [pytest.param(seed, marks=pytest.mark.nightly if seed else ()) for seed in SEEDS]
 
 
 class ProxiedSite:
@@ -214,13 +214,13 @@ def _site() -> Iterator[ProxiedSite]:
         yield site
 
 
-@pytest.mark.parametrize("seed", seeds(in_ci=2))
+@pytest.mark.parametrize("seed", seeds())
 def test_changes(directory: Path, without_faults: list[dict[str, Any]], seed: int) -> None:
     for outcome, expected in zip(list(outcomes(directory, seed)), without_faults, strict=True):
         assert outcome == expected
 
 
-@pytest.mark.parametrize("seed", seeds(in_ci=1))
+@pytest.mark.parametrize("seed", seeds())
 @pytest.mark.parametrize("module", QUERIES)
 def test_query(site: ProxiedSite, module: str, seed: int) -> None:
     expected = site.run(module, QUERIES[module])
