@@ -29,6 +29,7 @@ build_ignore:
   - .hypothesis
   - .mypy_cache
   - .pytest_cache
+  - .python-version
   - .ruff_cache
   - changelogs/.plugin-cache.yaml
   - inventory.yml # of the quick start

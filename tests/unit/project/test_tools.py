@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 import subprocess
 from collections.abc import Iterator
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -72,8 +73,13 @@ def _requirements(path: Path) -> Iterator[Requirement]:
             yield Requirement(text)
 
 
-@pytest.mark.parametrize("python", ["3.11", "3.12", "3.13", "3.14"])
-@pytest.mark.parametrize("name", ["main", "oldest", "libraries", "analyzer", "rulebook", "collections"])
+@pytest.mark.parametrize(
+    ("name", "python"),
+    [
+        *product(["main", "collections"], [(ROOT / ".python-version").read_text().strip()]),
+        *product(["oldest", "libraries", "analyzer", "rulebook"], ["3.11", "3.12", "3.13"]),
+    ],
+)
 def test_lock_meets_the_requirements(name: str, python: str) -> None:
     lock = ROOT / f"tests/requirements/{name}.txt"
     assert "://" not in lock.read_text()
