@@ -19,11 +19,11 @@ _FOLDER = f"{sys.pycache_prefix}/archives" if sys.pycache_prefix else "/var/cach
 _compile = zipimport._compile_source
 
 
-def _kept(path, source):
+def _kept(path, source, *module):  # Python 3.15 also passes the name
     file = f"{_FOLDER}/{sys.implementation.cache_tag}-{source_hash(source).hex()}"
     if not os.path.exists(file):
         with open(f"{file}.{os.getpid()}", "wb") as new:
-            marshal.dump(_compile(path, source), new)
+            marshal.dump(_compile(path, source, *module), new)
         os.replace(new.name, file)
     with open(file, "rb") as kept:
         return marshal.loads(kept.read())  # marshal.load() would read each object separately

@@ -536,7 +536,7 @@ def nested(depth: int) -> bytes:
     [
         (b"HTTP/1.1 400 Bad Request\r\n\r\n", "it sent b'HTTP/1.1 400"),
         (b"[" * 200000, "it sent b'["),
-        (nested(200000), "recursion"),
+        (nested(200000), "while decoding a JSON"),
         (b'{"id":1,"error":null,"result":null}', "NoneType"),
         (b'{"id":1,"error":null,"result":[1]}', "list"),
         (b'{"method":"echo"}', "KeyError"),
