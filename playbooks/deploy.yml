@@ -12,6 +12,7 @@
   ansible.builtin.import_playbook: plays/inventory.yml
   vars:
     __ovn_reads_role_defaults: true
+    __ovn_applies_settings: true
     __ovn_run_on: ["{{ ovn_deploy_central | default('ovn_central') }}:{{ ovn_deploy_chassis | default('ovn_chassis') }}{{ __ovn_others }}"]
     __ovn_patterns: {ovn_deploy_central: all, ovn_deploy_chassis: all}
 

@@ -380,11 +380,8 @@
       level: inform
       meaning: A chassis can write the Northbound.
     chassis_key_overridden:
-      level: inform
+      level: error
       meaning: A key for this chassis alone overrides a setting.
-    chassis_name_not_certified:
-      level: inform
-      meaning: The name of a chassis differs from the name in its certificate.
     database_ports_unfiltered:
       level: inform
       meaning: Any chassis can write the whole Southbound.
@@ -410,20 +407,17 @@
       level: inform
       meaning: A server does not listen on the address that the other roles use.
     port_on_other_chassis:
-      level: inform
+      level: stop
       meaning: "`vif` attaches a port that is running on another chassis."
     server_unresponsive:
       level: inform
       meaning: A database server does not respond to its leader, and is restarted.
     unknown_group:
-      level: inform
-      meaning: An inventory group has almost the name of an OVN group.
+      level: stop
+      meaning: An inventory group has almost the name of an OVN group. Only `deploy` stops, and only for a single typo.
     unknown_variable:
-      level: inform
-      meaning: A variable has almost the name of an OVN variable.
-    uplink_loop:
-      level: inform
-      meaning: Several interfaces of a bridge can form a loop.
+      level: stop
+      meaning: A variable has almost the name of an OVN variable. Only `deploy` stops, for a single typo on a host that lacks the correct variable.
     vlan_used_by_host:
       level: inform
       meaning: The host's own VLAN device takes the packets of a VLAN.
@@ -445,9 +439,6 @@
     bgp_routes_stale:
       level: inform
       meaning: A routing table has old routes.
-    boot_deadlock:
-      level: inform
-      meaning: The host can hang at its next boot.
     ca_expires:
       level: inform
       meaning: The CA expires soon.

@@ -133,6 +133,14 @@ def test_lost_ingress_filter():
     shell("h1", has_filter)
 
 
+def test_flow_restore_wait_is_cleared():
+    """The test sets the keys that ovn-controller 26.03.1 sets on a gateway chassis."""
+    keys = "other_config:flow-restore-wait=true external_ids:ovn-managed-flow-restore-wait=true"
+    shell("h1", f"systemctl stop ovn-controller ovs-vswitchd; ovs-vsctl --no-wait set Open_vSwitch . {keys}")
+    shell("h1", "systemctl start ovs-vswitchd && ! ovs-vsctl list Open_vSwitch | grep flow-restore-wait")
+    playbook("deploy", "--limit=h1")
+
+
 def test_changed_role(tmp_path):
     """A new task runs, again after an interruption, and again with another variable. So does the part of the guide."""
     copy = tmp_path / "ansible_collections/northbound/ovn"

@@ -6,6 +6,7 @@
 #   __ovn_run_on_all: true    the playbook refuses --limit if it excludes a host of the deployment
 #   __ovn_not_with_pacemaker: true    the playbook does not support databases that Pacemaker runs
 #   __ovn_reads_role_defaults: true    the playbook uses the variables of roles that it has imported
+#   __ovn_applies_settings: true    a typo in the name of a group or variable stops the playbook
 #   __ovn_only_reads: true    the playbook accepts the trial inventory of take_over
 #   __ovn_needs_no_hosts: true    the playbook accepts a scratch site
 #   __ovn_without_site: true    the run reads an archive, and needs no inventory
@@ -34,7 +35,7 @@
             name: inventory
             given:
               groups: "{{ groups }}"
-              variables: "{{ groups['all'] | map('extract', hostvars) | map('select', 'match', 'ovn_') | flatten | unique }}"
+              variables: "{{ groups['all'] | map('extract', hostvars) | map('select', 'match', 'ovn_') | map('list') | unique }}"
               key_paths: >-
                 {%- set paths = [] -%}
                 {%- for variables in groups['all'] | map('extract', hostvars) -%}
@@ -54,6 +55,7 @@
                 reads_role_defaults: "{{ __ovn_reads_role_defaults | default(false) }}"
                 changes_trial_site: "{{ ovn_take_over_trial | default(false) | bool and not __ovn_only_reads | default(false) }}"
                 lacks_real_hosts: "{{ __ovn_scratch_hosts | length > 0 and not __ovn_needs_no_hosts | default(false) }}"
+                applies_settings: "{{ __ovn_applies_settings | default(false) and not __ovn_part_of_operation | default(false) }}"
                 pools: "{{ __ovn_pools }}"
                 patterns: "{{ query('ansible.builtin.vars', *__ovn_pools, default='') }}"
           run_once: true

@@ -11,6 +11,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Stopped
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_internals import warn_at_once
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plan import FILES, plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
@@ -66,7 +67,12 @@ class ActionModule(ActionBase):
             arguments["play"] = Play.of_task(self, variables)
         acceptance = read_acceptance(variables, self._templar)
         planned = plan(options["name"], **arguments)
-        found = map(Diagnostic._make, planned.pop("warnings", ()))
+        found = list(map(Diagnostic._make, planned.pop("warnings", ())))
+        try:
+            acceptance.gate(found)
+        except Stopped as stopped:
+            planned["refusals"] = [*planned.get("refusals", ()), stopped.message]
+            found = [warning for warning in found if warning not in stopped.warnings]
         warnings = ShownWarnings.of([*acceptance.warnings, *found], acceptance)
         notes = [*planned.get("notes", ()), *warnings.accepted]
         if notes and is_read_by_people() and not self._task.no_log:

@@ -89,8 +89,9 @@ options:
       - Whether to keep the items that other programs have added to O(bridge_mappings), O(chassis_mac_mappings),
         O(cms_options), O(dynamic_routing_port_mapping) and O(transport_zones). Incus, for instance, adds its uplinks to
         the bridge mappings.
-      - With V(true), the module records the items that it adds in C(northbound.ovn:KEY), and only ever removes recorded
-        items. It returns the other items in RV(others).
+      - With V(true), the module records the items that you list in C(northbound.ovn:KEY), and removes them when you no
+        longer list them. A listed item also replaces an existing item of the same name, such as
+        C(availability-zones=az1). The module returns the other items in RV(others).
     type: bool
     default: false
   encap_ips:
@@ -263,8 +264,11 @@ options:
             ports and keeps their VLANs.
           - V(lacp) balances connections over all interfaces. Until the switches respond to LACP, the bond works like
             V(active-backup).
+          - V(none) makes each interface a port of its own. The bridge then forwards between them, which forms a loop
+            if they lead to the same network.
+          - Required if you list several interfaces, unless each of them already is a port of the bridge.
         type: str
-        choices: [active-backup, lacp]
+        choices: [active-backup, lacp, none]
       prune:
         description: Whether to remove ports whose interfaces are no longer listed. This affects only ports that the
           module added while this option was V(true). Other ports are kept.
@@ -384,7 +388,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_modul
 BRIDGE = {
     "name": {"type": "str", "required": True},
     "interfaces": {"type": "list", "elements": "str"},
-    "bond": {"type": "str", "choices": ["active-backup", "lacp"]},
+    "bond": {"type": "str", "choices": ["active-backup", "lacp", "none"]},
     "prune": {"type": "bool", "default": False},
     "devices": {"type": "dict"},
     "datapath_type": {"type": "str", "choices": ["system", "netdev"]},

@@ -158,6 +158,8 @@ DEFAULTS: dict[str, Any] = {
     "keep_encap_types": True,
     "external_ids": {},
     "ipsec": False,
+    "release_ports": False,
+    "certified_name": "",
 }
 
 
@@ -194,6 +196,24 @@ def tls_option_differences(params: dict[str, Any]) -> list[Difference]:
     return option_differences("ovn-controller", wanted, PID_FILE, "--(private-key|certificate|ca-cert)=")
 
 
+def uncertified_name(run: Run, settings: dict[str, Any], params: dict[str, Any]) -> list[str]:
+    """Return a problem if neither the host's certificate nor the one that ovn_pki issues has the chassis name."""
+    name = settings["system_id"]
+    if settings["certified_name"] in ("", name) or host.common_name(run, params["certificate"]) == name:
+        return []
+    return [
+        f"ovn_controller_system_id: the chassis name is {name}, but the ovn_pki role issues its certificate for "
+        f"{settings['certified_name']}, so the Southbound would reject the chassis. Remove ovn_controller_system_id "
+        "and ovn_pki_common_name, and set ovn_system_id in the inventory, which all roles use."
+    ]
+
+
+def refuse(module: AnsibleModule, problems: list[str]) -> None:
+    """Fail if there are problems."""
+    if problems:
+        module.fail_json(msg=printable(" ".join(problems)))
+
+
 def compare(module: AnsibleModule) -> dict[str, Any]:
     """Compare the host with the options of the module."""
     params = module.params
@@ -202,7 +222,6 @@ def compare(module: AnsibleModule) -> dict[str, Any]:
     roles = RoleComparison(params, "chassis")
     settings.update(host_facts.readings(run, settings, roles.packages(roles.wanted_parts)))
     plan = chassis_plan.plan(host_facts.facts(run, settings), settings)
-    warnings = plan.pop("warnings")
     running = controller_runs(params)
     result: dict[str, Any] = {
         "changed": False,
@@ -217,9 +236,12 @@ def compare(module: AnsibleModule) -> dict[str, Any]:
         **roles.results(),
     }
     if settings["state"] == "absent":
+        if not settings["release_ports"] and importlib.util.find_spec("ovs"):
+            refuse(module, chassis.removal_problems(params))
         result["differences"] = sentences(chassis=[Difference(DifferenceKind.REMOVAL)])
         return result
 
+    warnings = []
     differences = uncompared(settings, plan)
     for service, reasons in service_differences(run, plan).items():
         differences += reasons
@@ -231,8 +253,9 @@ def compare(module: AnsibleModule) -> dict[str, Any]:
         differences += comparison.differences
         plan["problems"] += comparison.problems
         warnings += comparison.warnings
-    if plan["problems"]:
-        module.fail_json(msg=printable(" ".join(plan["problems"])))
+    if result["new"]:
+        plan["problems"] += uncertified_name(run, settings, params)
+    refuse(module, plan["problems"])
     for device in uplink_findings.vlan_devices(run, plan["uplinks"]):
         warnings.append(device.warning.within("ovn_controller_bridge_mappings"))
     warn(module, warnings)

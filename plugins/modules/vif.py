@@ -18,7 +18,11 @@ description:
     tap device. With O(type=vhost-user), it is a socket between DPDK and a virtual machine.
   - With the userspace datapath, the host's kernel would also receive the packets of a device of O(type=system),
     bypassing all ACLs. To prevent this, the module adds a C(tc) ingress filter that drops the packets after Open
-    vSwitch has read them. O(state=absent) removes the filter. To connect the host itself, use O(type=internal).
+    vSwitch has read them. O(state=absent) removes the filter. If the host cannot filter, the module refuses to connect
+    the device. To connect the host itself, use O(type=internal).
+  - The module refuses to connect a port that is running on another chassis, unless the port has the
+    C(requested-chassis) option, as in a live migration. If that chassis is down, add V(port_on_other_chassis) to
+    O(accept_warnings). Without O(port), this check is skipped if the module cannot read the Southbound.
   - With O(port), the module reads the workload's settings from the Southbound. Without O(port), options that are not
     given stay unchanged.
 author:
@@ -258,8 +262,18 @@ def main() -> None:
     def work() -> dict[str, Any]:
         vif = validate(vif_port.with_names(module.params))
         with open_vswitch(module.params) as client:
-            task = VifTask(client, devices, module.run_command, module.params, module.check_mode, partial(warn, module))
-            result = task.apply(vif, tls(module.params))
+            task = VifTask(
+                client=client,
+                devices=devices,
+                run=module.run_command,
+                params=module.params,
+                tls=tls(module.params),
+                check_mode=module.check_mode,
+                show_warnings=partial(warn, module),
+                is_accepted=module.is_accepted,
+                gate=module.gate,
+            )
+            result = task.apply(vif)
         if not module._diff:
             result.pop("diff")
         return result

@@ -29,9 +29,18 @@
       - lab_state.address == '0'
     fail_msg: "{{ lab_state | to_nice_json }}"
 
+- name: Check that the role refuses to disconnect the workloads
+  ansible.builtin.command:
+    argv: "{{ lab_deploy + ['--limit=h2', '--extra-vars=ovn_controller_state=absent'] }}"
+  register: lab_refused
+  changed_when: false
+  failed_when: lab_refused.rc == 0 or 'ovn_remove_chassis_ports=true' not in lab_refused.stdout
+  delegate_to: localhost
+  vars: {ansible_connection: local, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
+
 - name: Remove the chassis in check mode
   ansible.builtin.command: &absent
-    argv: "{{ lab_deploy + ['--limit=h2', '--extra-vars=ovn_controller_state=absent'] + lab_check | default([]) }}"
+    argv: "{{ lab_deploy + ['--limit=h2', '--extra-vars=ovn_controller_state=absent ovn_remove_chassis_ports=true'] + lab_check | default([]) }}"
   register: lab_foretold
   changed_when: false
   delegate_to: localhost

@@ -116,7 +116,6 @@ class Code(Enum):
     FLOW_DROPS = "flow_drops"
     CONNTRACK_FULL = "conntrack_full", Trait.PACKETS_CAN_PASS | Trait.NOT_UP_TO_THE_HOST
     CHECKSUM = "checksum"
-    BOOT_DEADLOCK = "boot_deadlock", Trait.HARMLESS | Trait.PACKETS_CAN_PASS | Trait.NOT_UP_TO_THE_HOST
 
     # The interfaces of workloads
     NO_INTERFACE = "no_interface"

@@ -13,6 +13,7 @@ argument_specs:
         description:
           - V(absent) removes the chassis from the Southbound, stops ovn-controller, and removes what the role created on the host. Packages and provider
             bridges are kept.
+          - The role refuses to remove a chassis with connected workloads, unless O(ovn_remove_chassis_ports=true).
         type: str
         choices: [present, absent]
         default: present
@@ -161,8 +162,10 @@ argument_specs:
           bond:
             description:
               - Bond the interfaces in this mode. V(lacp) requires LACP on the physical switches, and falls back to V(active-backup) until the switches respond.
+              - V(none) makes each interface a port of its own, which forms a loop if they lead to the same network.
+              - Required if the bridge has several interfaces, unless each of them already is a port of the bridge.
             type: str
-            choices: [active-backup, lacp]
+            choices: [active-backup, lacp, none]
           linux_bridge:
             description: An existing Linux bridge, such as V(vmbr0), to use instead of interfaces. A veth pair connects the two bridges.
             type: str
@@ -277,4 +280,5 @@ argument_specs:
       ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}
       ovn_release: {type: str, description: "Shared variable. OVN release in Enterprise Linux package names."}
       ovn_openvswitch_release: {type: str, description: "Shared variable. Open vSwitch release in Enterprise Linux package names."}
+      ovn_remove_chassis_ports: {type: bool, description: "Shared variable. Whether to remove a chassis even if workloads lose their network."}
       ovn_accept_warnings: {type: raw, description: "Shared variable. The warnings to accept, as listed in C(docs/reference/warnings.md)."}

@@ -29,7 +29,7 @@
     lines:
       - >-
         {{ inventory_hostname }}:
-        {{ item.key }}: keeps {{ item.value | join(',') }}, since the role has no record of adding it. If no other program needs it, remove it:
+        {{ item.key }}: keeps {{ item.value | join(',') }}, since no variable has listed it. If no other program needs it, remove it:
         ovs-vsctl set Open_vSwitch . 'external_ids:{{ item.key }}="{{
           __ovn_controller_configured.row.external_ids[item.key].split(',') | difference(item.value) | join(',') }}"'
   loop: "{{ __ovn_controller_configured.others | default({}) | dict2items }}"

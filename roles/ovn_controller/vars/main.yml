@@ -75,6 +75,10 @@ __ovn_controller_list:
       daemons:
         - name: "{{ __ovn_names_own.chassis_units | reject('eq', 'ovn-controller') }}"
 
+    - name: flow_restore_wait
+      files:
+        - {path: /etc/systemd/system/ovs-vswitchd.service.d/northbound.conf, template: ovs-vswitchd.conf.j2}
+
     - name: proxmox
       wanted: false
       also_if_exists:
@@ -140,7 +144,11 @@ __ovn_controller_list:
 # What the chassis is planned from. The module internal_deployment_info adds what only the host knows.
 __ovn_controller_settings:
   state: "{{ ovn_controller_state }}"
+  release_ports: "{{ ovn_remove_chassis_ports | default(false) | bool }}"
   system_id: "{{ ovn_controller_system_id }}"
+  certified_name: >-
+    {{ ovn_pki_common_name | default(ovn_system_id | default(inventory_hostname))
+       if ovn_controller_tls | bool and ovn_databases_rbac | default(true) | bool and ovn_pki_mode | default('') != 'provided' else '' }}
   sb_remotes: "{{ ovn_controller_sb_remotes }}"
   tls: "{{ ovn_controller_tls | bool }}"
   address: "{{ ovn_address | default('') }}"

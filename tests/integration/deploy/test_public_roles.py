@@ -144,7 +144,7 @@ def test_variables_that_other_hosts_cannot_see_are_refused(directory):
         assert f"{variable} is '{value}' in this play or role" in output, output
 
 
-def test_override_that_other_roles_do_not_follow_warns(directory):
+def test_override_that_other_roles_do_not_follow(directory):
     listener = {"ovn_databases_listen_addresses": ["127.0.0.2"]}
     plays = {
         "databases": play_of("ovn_databases", listener),
@@ -156,9 +156,10 @@ def test_override_that_other_roles_do_not_follow_warns(directory):
     outputs = run_plays(directory, plays)
     assert "h1: ovn_databases_listen_addresses does not include 127.0.0.1" in outputs["databases"]
     assert "h1: ovn_relay_address does not include 127.0.0.1" in outputs["relay"]
-    assert "h1: the chassis name is node-7" in outputs["chassis"]
+    assert "the chassis name is node-7" in outputs["chassis"]
+    assert FAILED in outputs["chassis"]
     assert "does not include" not in outputs["both addresses"]
-    assert "[chassis_name_not_certified]" not in outputs["shared name"]
+    assert FAILED not in outputs["shared name"]
 
 
 @pytest.mark.parametrize(("datapath", "is_refused"), [("netdev", True), ("system", False)])

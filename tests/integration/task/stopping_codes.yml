@@ -6,6 +6,7 @@
 # The codes whose cases need more than such a list, each with the file that tests it.
 tested_elsewhere:
   acl_drops_nothing: tests/integration/ovn/match/test_harmful_rules.py
+  chassis_key_overridden: tests/integration/deploy/chassis/test_chassis.py
   contradicting_rules: tests/integration/ovn/match/test_harmful_rules.py
   dns_reply_too_large: tests/integration/manage/network/test_network_choices.py
   drop_rule_skipped: tests/integration/ovn/match/test_harmful_rules.py
@@ -15,10 +16,13 @@ tested_elsewhere:
   health_check_source_changes: tests/integration/manage/test_harmful_edits.py
   match_crashes_ovn: tests/integration/ovn/match/test_harmful_rules.py
   match_field_ignored: tests/integration/ovn/match/test_harmful_rules.py
+  port_on_other_chassis: tests/integration/deploy/vif/test_vif.py
   raw_route_open: tests/integration/manage/network/test_network_choices.py
   rule_misses_unknown_addresses: tests/integration/guides/test_moving_in_guides.py
   rule_names_load_balancer_as_source: tests/integration/manage/network/test_rule_meaning.py
   similar_row: tests/integration/manage/rows/test_similar_rows.py
+  unknown_group: tests/integration/task/test_playbook_inventory.py
+  unknown_variable: tests/integration/task/test_playbook_inventory.py
   unmatched_without_groups: tests/integration/manage/network/test_ambiguous_rules.py
 
 site:

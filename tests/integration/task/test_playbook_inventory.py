@@ -109,16 +109,34 @@ def test_misspelled_names(directory: Path) -> None:
     """Ansible ignores them: the site would have no chassis, and the variable no effect."""
     text = yaml.safe_dump(HOSTS).replace("ovn_chassis", "ovn_chasis")
     (directory / "group.yml").write_text(text)
-    (directory / "variable.yml").write_text(yaml.safe_dump(HOSTS).replace("c1: null", "c1: {ovn_adress: 192.0.2.1}"))
-    group, variable = run_playbooks(
-        directory, [["northbound.ovn.deploy", "-igroup.yml"], ["northbound.ovn.deploy", "-ivariable.yml"]]
+    typos = yaml.safe_load(yaml.safe_dump(HOSTS).replace("c1: null", "c1: {ovn_adress: 192.0.2.1}"))
+    typos["all"]["children"]["ovn_clents"] = {"hosts": {"other": None}}
+    typos["all"]["vars"]["ovn_production"] = True  # of earlier releases
+    (directory / "typos.yml").write_text(yaml.safe_dump(typos))
+    entries = (
+        "[{code: unknown_group, object: 'Group ovn_clents'}, {code: unknown_variable, object: 'Variable ovn_adress'}]"
+    )
+    group, stopped, accepted, backup = run_playbooks(
+        directory,
+        [
+            ["northbound.ovn.deploy", "-igroup.yml"],
+            ["northbound.ovn.deploy", "-itypos.yml", "--check"],
+            ["northbound.ovn.deploy", "-itypos.yml", f"-e{{ovn_accept_warnings: {entries}}}"],
+            ["northbound.ovn.backup", "-itypos.yml"],
+        ],
     )
     assert group[0] != 0
     assert "Group ovn_chasis: northbound.ovn does not use this group; did you mean ovn_chassis?" in group[1]
     assert "UNREACHABLE" not in group[1]
-    warning = "[WARNING]: Variable ovn_adress: northbound.ovn does not read this variable; did you mean ovn_address?"
-    assert warning in " ".join(variable[1].split())
-    assert variable[1].count("PLAY [") > 1, "the warning stops the run"
+    warning = "Variable ovn_adress: northbound.ovn does not read this variable; did you mean ovn_address?"
+    assert stopped[0] != 0
+    assert warning in " ".join(stopped[1].split())
+    assert f"add to ovn_accept_warnings: {entries}" in " ".join(stopped[1].split())
+    assert "PLAY [Gather the addresses" not in stopped[1]
+    assert "PLAY [Gather the addresses" in accepted[1]
+    assert "ovn_production" not in accepted[1]
+    assert f"[WARNING]: {warning}" in " ".join(backup[1].split())
+    assert backup[1].count("PLAY [") > 1, "the warning stops the run"
 
 
 def test_hosts_of_optional_groups_count(directory: Path) -> None:

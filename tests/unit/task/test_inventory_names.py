@@ -57,11 +57,39 @@ def test_groups_that_stop_no_run() -> None:
 
 def test_variables() -> None:
     own = ["ovn_color", "ovn_site", "ovn_rack", "ovn_networks", "ovn_dns_servers", "ovn_vlan"]
-    found = inventory_names(SITE, ["ovn_controler_gateway", "ovn_adress", "ovn_address", *own])
+    found = inventory_names(SITE, [["ovn_controler_gateway", "ovn_adress", "ovn_address", *own]])
     assert [re.sub(": .*mean", " ->", warning.text) for warning in found["warnings"]] == [
         "Variable ovn_adress -> ovn_address?",
         "Variable ovn_controler_gateway -> ovn_controller_gateway?",
     ]
+
+
+def stopping(groups: dict[str, list[str]], *variables: list[str], applies_settings: bool = True) -> list[str]:
+    found = inventory_names({**SITE, **groups}, variables, applies_settings)
+    return [*found["refusals"], *(warning.object for warning in found["warnings"] if not warning.existing)]
+
+
+def test_typo_stops_a_run_that_applies_settings() -> None:
+    groups = {"ovn_chasis": ["h2"]}
+    variables = [["ovn_address"], ["ovn_adress", "ovn_controller_bridge_mapping"]]
+    assert stopping(groups, *variables) == [
+        "Group ovn_chasis",
+        "Variable ovn_adress",
+        "Variable ovn_controller_bridge_mapping",
+    ]
+    assert stopping(groups, *variables, applies_settings=False) == []
+
+
+def test_own_names_stop_no_run() -> None:
+    groups = ["ovs_chassis", "vpn_clients", "ovn_chassis2", "ovn-controller", "ovn-database", "ovn-sb-db-relay"]
+    variables = ["ovn_addresses", "ovn_address6", "ovn_hosts", "ovn_ttl", "ovn_controller_image", "ovn_nb_connection"]
+    derived = ["ovn_controller_encap_ip", "ovn_controller_encap_ips"]
+    assert stopping({group: ["x"] for group in groups}, variables, derived) == []
+
+
+def test_variables_of_the_last_release_stay_silent() -> None:
+    removed = ["ovn_production", "ovn_pki_ca_copies", "ovn_northd_test_programs"]
+    assert inventory_names(SITE, [removed], applies_settings=True) == {"refusals": [], "warnings": []}
 
 
 def test_every_variable_is_known() -> None:
@@ -76,4 +104,4 @@ def test_every_variable_is_known() -> None:
     for pattern in ("molecule/*/inventory.yml", "examples/**/*.yml"):
         names |= {name for path in ROOT.glob(pattern) for name in re.findall(r"\bovn_\w+(?=:)", path.read_text())}
     assert len(names) > 150
-    assert inventory_names(SITE, names)["warnings"] == []
+    assert inventory_names(SITE, [names])["warnings"] == []

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.errors import Conflict
 from ..ovs.snapshot import OvsSnapshot, Row
-from .uplinks import bond
+from .uplinks import bond, loop_message
 
 ADDED = {"northbound.ovn:added": "true"}  # in external_ids of the ports that `prune` may remove
 # Without the fallback, a bond forwards nothing until the switches answer LACP.
@@ -40,7 +40,8 @@ class BridgePortChanges(NamedTuple):
 def compare(bridge: Mapping[str, Any], now: OvsSnapshot) -> BridgePortChanges:
     """Compare the ports of a bridge with its options.
 
-    :raises Conflict: an interface belongs to another bridge, or to a port that is not the module's to change.
+    :raises Conflict: an interface belongs to another bridge, or to a port that is not the module's to change;
+        or a new port can form a loop.
     """
     listed = bridge["interfaces"]
     existing = []
@@ -62,6 +63,8 @@ def compare(bridge: Mapping[str, Any], now: OvsSnapshot) -> BridgePortChanges:
         else:
             _check_removal(bridge, port)
             removed.append(port)
+    if new and len(wanted) > 1 and not bridge["separate_ports"]:
+        raise Conflict(loop_message(bridge["name"], listed), option="bridges", table="Bridge", object=bridge["name"])
     bonds = [port for port in existing if len(port["members"]) > 1]
     return BridgePortChanges(new, removed, present, bonds[0] if bonds else None)
 

@@ -412,12 +412,11 @@ def plan(facts: Facts, settings: Settings) -> dict[str, Any]:
     }
     mappings = settings.get("bridge_mappings") or []
     try:
-        uplinks.check(mappings, underlay)
+        uplinks.check(mappings, underlay, settings.get("underlay_interface") or "", interface_names(facts))
     except InvalidMapping as problem:
         problems.append(f"ovn_controller_bridge_mappings: {problem}")
         mappings = []
     settings = {**settings, "bridge_mappings": mappings}
-    planned["warnings"] = list(uplinks.warnings(mappings))
 
     with _collecting(problems):
         planned["encap_ips"] = _encap_ips(facts, settings)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import difflib
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -56,7 +56,7 @@ def keep_others(
 ) -> tuple[dict[str, str | None], dict[str, list[str]]]:
     """Keep the items that other programs have added to shared lists.
 
-    The items that this module adds are recorded, since it removes only these.
+    The items that the task lists are recorded, also if they exist already, since the module removes only these.
 
     :param named: the option `external_ids`. A shared list that is `None` there is removed as a whole.
     :returns: the complete keys, and the items that stay for others, by key.
@@ -71,7 +71,7 @@ def keep_others(
         wanted = _items(keys[key.key])
         kept = _items_of_others(key, wanted, current)
         complete[key.key] = ",".join([*wanted, *kept]) or None
-        complete[key.record] = ",".join(_items_to_record(key, wanted, current)) or None
+        complete[key.record] = ",".join(wanted) or None
         if kept:
             others[key.key] = kept
     return complete, others
@@ -82,17 +82,10 @@ def _items(text: str | None) -> list[str]:
 
 
 def _items_of_others(key: model.ControllerKey, wanted: list[str], current: Mapping[str, str]) -> list[str]:
-    """Return the current items that this module has not added, and that no wanted item replaces."""
+    """Return the current items that no task has listed, and that no wanted item replaces."""
     recorded = _items(current.get(key.record))
     replaced = {key.name_of(item) for item in wanted}
     return [item for item in _items(current.get(key.key)) if item not in recorded and key.name_of(item) not in replaced]
-
-
-def _items_to_record(key: model.ControllerKey, wanted: list[str], current: Mapping[str, str]) -> list[str]:
-    """Return the wanted items that this module has added, or adds now."""
-    recorded = _items(current.get(key.record))
-    existing = _items(current.get(key.key))
-    return [item for item in wanted if item in recorded or item not in existing]
 
 
 def plan(keys: Keys, current: Mapping[str, str]) -> KeyPlan:
@@ -128,7 +121,8 @@ def attempt(
     :param defaults: keys to set unless an option names them.
     """
     current = now.root["external_ids"]
-    keys = {**(defaults or {}), **desired(params, current.get("system-id", ""))}
+    requested = desired(params, current.get("system-id", ""))
+    keys = {**(defaults or {}), **requested}
     if controller_running and "ovn-remote" in current:
         _refuse_new_system_id(keys, current)
         if params["keep_encap_types"]:
@@ -139,6 +133,7 @@ def attempt(
     elif params["keep_others"]:
         keys, others = keep_others(keys, current, params["external_ids"] or {})
     step = plan(keys, current)
+    _refuse_overridden_changes(requested, step, current)
     operations, before, after = plan_bridges(bridges, now)
     operations += stale_patches(now, step.applied(current))
     if operations:
@@ -158,6 +153,13 @@ def attempt(
         state_after,
         {**now.root, "external_ids": step.applied(current), "others": others},
     )
+
+
+def _refuse_overridden_changes(requested: Keys, step: KeyPlan, current: Mapping[str, str]) -> None:
+    """Refuse to write a setting that would have no effect."""
+    for override in overrides(requested, step.applied(current), changed=step.insert):
+        if not override.existing:
+            raise Conflict(override.line, table="Open_vSwitch", column="external_ids", object=override.object)
 
 
 def _refuse_new_encap_types(keys: Keys, current: Mapping[str, str]) -> None:
@@ -249,8 +251,11 @@ def _encap_warnings(keys: Keys, after: Mapping[str, str], running: str) -> Itera
         )
 
 
-def overrides(keys: Keys, after: Mapping[str, str]) -> list[Diagnostic]:
-    """Return warnings about keys `KEY-SYSTEM_ID` that the options do not name, and that contradict them."""
+def overrides(keys: Keys, after: Mapping[str, str], changed: Collection[str] = ()) -> list[Diagnostic]:
+    """Return warnings about keys `KEY-SYSTEM_ID` that the options do not name, and that contradict them.
+
+    :param changed: the keys that the task is about to write.
+    """
     chassis = after.get("system-id", "")
     messages = []
     for key in model.KEYS:
@@ -264,7 +269,9 @@ def overrides(keys: Keys, after: Mapping[str, str]) -> list[Diagnostic]:
                     "chassis_key_overridden",
                     key.option,
                     f"since OVN 23.03, {name}={after[name]} overrides this setting on {chassis}.",
-                    "Name this key in external_ids: with null to remove it, or with its value to keep it.",
+                    f"To remove the key, add {{{name}: null}} to external_ids (in the role: "
+                    "ovn_controller_external_ids). To keep it, write its value instead of null.",
+                    existing=key.key not in changed,
                 )
             )
     return messages

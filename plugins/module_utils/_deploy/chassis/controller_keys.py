@@ -48,12 +48,13 @@ class ControllerKey:
 
     @property
     def record(self) -> str:
-        """Return the key in which the module records the items that it has added to a shared list."""
+        """Return the key in which the module records the items of a shared list that a task has listed."""
         return f"{_RECORD}:{self.key}"
 
     def name_of(self, item: str) -> str:
-        """Return what identifies an item of a shared list: the first part of a pair, or the whole item."""
-        return item.partition(self.kind.separator)[0] if isinstance(self.kind, v.Pairs) else item
+        """Return what identifies an item of a shared list: the first part of a pair, or the name in NAME=VALUE."""
+        separator = self.kind.separator if isinstance(self.kind, v.Pairs) else "="
+        return item.partition(separator)[0]
 
     def __post_init__(self) -> None:
         if not re.fullmatch(r"[a-z][a-z0-9_]*", self.option) or not re.fullmatch(r"[a-z][a-z0-9_-]*", self.key):

@@ -15,6 +15,7 @@ from ..._base.errors import InvalidValue
 from ..._ovn.tables import syntax
 from . import controller_keys as model
 from . import controller_values as values
+from .uplinks import NO_BOND
 
 
 def desired(params: Mapping[str, Any], chassis: str) -> dict[str, str | None]:
@@ -70,19 +71,21 @@ def _invalid(option: str, problem: str, remedy: str | None = None) -> InvalidVal
 
 
 def validate(bridges: list[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
-    """Return the bridges with canonical values.
+    """Return the bridges with canonical values. `bond: none` becomes `separate_ports`.
 
     :raises InvalidValue: a name or an address is not valid, or an interface is listed twice.
     """
     seen: dict[str, str] = {}
     result: list[Mapping[str, Any]] = []
     for bridge in bridges:
+        separate_ports = bridge.get("bond") == NO_BOND
+        bond = None if separate_ports else bridge.get("bond")
         try:
             name = values.interface(bridge["name"])
             interfaces = [values.interface(interface) for interface in bridge.get("interfaces") or []]
             mac = values.mac(bridge["mac"]) if bridge.get("mac") else None
             devices = _devices(bridge.get("devices") or {}, interfaces)
-            if bridge.get("bond") and len(interfaces) < 2:
+            if bond and len(interfaces) < 2:
                 raise ValueError(f"the bond of {name} needs at least two interfaces; add one, or remove bond")
             for interface in [name, *interfaces]:
                 if interface in seen:
@@ -90,7 +93,8 @@ def validate(bridges: list[Mapping[str, Any]]) -> list[Mapping[str, Any]]:
                 seen[interface] = name
         except ValueError as e:
             raise InvalidValue(str(e), option="bridges", table="Bridge", object=bridge["name"]) from e
-        result.append({**bridge, "interfaces": interfaces, "mac": mac, "devices": devices})
+        canonical = {"interfaces": interfaces, "mac": mac, "devices": devices, "bond": bond}
+        result.append({**bridge, **canonical, "separate_ports": separate_ports})
     return result
 
 

@@ -8,10 +8,9 @@ from __future__ import annotations
 import hashlib
 import re
 from abc import ABC, abstractmethod
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ..._base.diagnostic import Diagnostic
 from . import host_uplink
 from .physical_interfaces import Facts, InvalidMapping, fact, interface_names, is_linux_bridge, known_keys
 
@@ -20,6 +19,7 @@ Row = Mapping[str, Any]
 DIRECTORY = "/usr/local/lib/ovn-uplinks"  # of the service, and of its configuration
 MARK = "northbound.ovn uplink"  # the start of the alias of its links
 BONDS = ("active-backup", "lacp")
+NO_BOND = "none"  # the interfaces lead to separate network segments
 _HIGHEST_MAC = "fe:ff:ff:ff:ff:ff"  # a Linux bridge takes the lowest address of its ports
 
 
@@ -73,7 +73,7 @@ class InterfacesKind(UplinkKind):
     key = "interfaces"
 
     def needs_own_bridge(self, mapping: Row) -> bool:
-        return bool(mapping.get("bond"))
+        return mapping.get("bond") in BONDS
 
     def attach(self, mapping: Row, bridge: dict[str, Any]) -> None:
         bridge["interfaces"] += [name for name in self.names(mapping) if name not in bridge["interfaces"]]
@@ -91,9 +91,9 @@ class InterfacesKind(UplinkKind):
         interfaces = mapping.get(self.key) or []
         if not isinstance(interfaces, list):
             raise InvalidMapping(f"{name}: interfaces: {interfaces} is not a list. Write [{interfaces}].")
-        if mapping.get("bond") not in (None, *BONDS):
-            raise InvalidMapping(f"{name}: bond: {mapping['bond']} must be one of {', '.join(BONDS)}.")
-        if mapping.get("bond") and len(set(interfaces)) < 2:
+        if mapping.get("bond") not in (None, *BONDS, NO_BOND):
+            raise InvalidMapping(f"{name}: bond: {mapping['bond']} must be one of {', '.join(BONDS)}, {NO_BOND}.")
+        if mapping.get("bond") in BONDS and len(set(interfaces)) < 2:
             raise InvalidMapping(
                 f"{name}: bond: {mapping['bond']} needs at least two interfaces. Add one to interfaces, or remove bond."
             )
@@ -178,8 +178,11 @@ def paired_kind_of(uplink: Row) -> PairedKind:
     return next(kind for kind in PAIRED_KINDS if kind.is_selected(uplink))
 
 
-def check(mappings: Sequence[Any], underlay: str) -> None:
-    """Refuse mappings whose keys contradict each other."""
+def check(mappings: Sequence[Any], underlay: str, underlay_interface: str = "", devices: Collection[str] = ()) -> None:
+    """Refuse mappings whose keys contradict each other, and new bridges that would form a loop.
+
+    :param devices: those of the host. For a bridge that exists, `bridge_ports.compare` decides from its ports.
+    """
     for mapping in mappings:
         known_keys("", mapping, ("network", "bridge"), [*(kind.key for kind in KINDS), "bond"])
     bridges = [underlay, *(mapping["bridge"] for mapping in mappings)]
@@ -193,18 +196,29 @@ def check(mappings: Sequence[Any], underlay: str) -> None:
         if kind_of(mapping).needs_own_bridge(mapping) and bridges.count(bridge) > 1:
             other_user = "the underlay" if bridge == underlay else "another network"
             raise InvalidMapping(f"{name}: bridge: {bridge} also serves {other_user}. Name a bridge of its own.")
+        if bridge not in devices:
+            _refuse_loop(bridge, mappings, [underlay_interface] if bridge == underlay else [])
 
 
-def warnings(mappings: Sequence[Row]) -> Iterator[Diagnostic]:
-    """Yield a warning for each bridge that can form a loop."""
+def _refuse_loop(bridge: str, mappings: Sequence[Row], other_interfaces: list[str]) -> None:
+    names = set(filter(None, other_interfaces))
     for mapping in mappings:
-        if len(set(INTERFACES.names(mapping))) > 1 and not mapping.get("bond"):
-            yield Diagnostic(
-                "uplink_loop",
-                f"ovn_controller_bridge_mappings: {mapping['network']}",
-                f"{' and '.join(mapping['interfaces'])} form a loop if they lead to the same network.",
-                "Add bond: active-backup, or bond: lacp.",
-            )
+        if mapping["bridge"] != bridge:
+            continue
+        if mapping.get("bond"):
+            return
+        names.update(map(str, INTERFACES.names(mapping)))
+    if len(names) > 1:
+        raise InvalidMapping(loop_message(bridge, sorted(names)))
+
+
+def loop_message(bridge: str, interfaces: Sequence[str]) -> str:
+    """Return the refusal of a bridge with several interfaces and no `bond`."""
+    return (
+        f"{bridge} would forward between {' and '.join(interfaces)}, which forms a loop if they lead to the same "
+        "network. Add bond: active-backup, or bond: lacp if the switches use LACP. "
+        f"If the interfaces lead to separate network segments, add bond: {NO_BOND}."
+    )
 
 
 def plan(facts: Facts, settings: Row) -> list[dict[str, Any]]:

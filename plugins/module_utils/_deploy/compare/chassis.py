@@ -11,19 +11,23 @@ from typing import Any, NamedTuple
 
 from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Conflict, TaskError
+from ..._base.extra_vars import extra_vars_text
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.program.run import Run
+from ..._base.text import few
 from ..chassis import bridge_ports, bridges, controller_config, controller_options, ct_zone_range, offload, uplinks
+from ..chassis.controller_keys import KEYS
 from ..difference import Difference, DifferenceKind
-from ..faults import boot_deadlock, controller_state, examination, uplink_findings
-from ..ovs import interfaces, snapshot
+from ..faults import controller_state, examination, uplink_findings
+from ..ovs import controller_status, interfaces, snapshot
 from ..ovs.host import open_vswitch, running_version
 
 Settings = Mapping[str, Any]
 
 _UPLINK_SERVICE = "ovn-uplinks"
 _PHYSICAL_TYPES = ("", "system", "dpdk")  # of interfaces
+_RECORDS = {key.record for key in KEYS}
 
 
 class ChassisComparison(NamedTuple):
@@ -76,8 +80,6 @@ def compare(
         state = controller_state.read(run, params, tls)
         for problem in examination.problems(state):
             differences.append(Difference(DifferenceKind.FAULT, "ovn-controller", problem))
-        for fault in boot_deadlock.check(run, state.local):
-            warnings.append(fault.diagnostic(wanted["system_id"]))
         warnings += controller_config.overrides(
             controller_options.desired(wanted, wanted["system_id"]), state.local.external_ids
         )
@@ -86,6 +88,27 @@ def compare(
     except TaskError as e:  # a new host has no Open vSwitch, and a stopped one starts
         differences.append(Difference(DifferenceKind.FAULT, "Open vSwitch", e.message))
     return ChassisComparison(problems, differences, warnings)
+
+
+def removal_problems(params: Settings) -> list[str]:
+    """Return a problem if workloads would lose their network with the integration bridge."""
+    try:
+        with open_vswitch(params) as client:
+            local = controller_status.local_status(client)
+    except TaskError:  # without Open vSwitch, the role removes no bridge
+        return []
+    ports = set()
+    for interface in local.workloads:
+        has_device = not interface["error"] and not interface["gone"]
+        if has_device and controller_status.is_installed(interface):
+            ports.add(interface["external_ids"]["iface-id"])
+    if not ports:
+        return []
+    return [
+        f"ovn_controller_state: the chassis is still used by {few(sorted(ports))}, which would lose their network. "
+        "Move these workloads to other hosts first. "
+        f"To remove the chassis anyway, add {extra_vars_text(ovn_remove_chassis_ports='true')}"
+    ]
 
 
 def uplink_service(run: Run, wanted: list[dict[str, Any]]) -> list[Difference]:
@@ -152,7 +175,7 @@ def _changed_settings(before: Mapping[str, Any], after: Mapping[str, Any]) -> li
     for name in sorted({*before, *after}):
         old = before.get(name)
         new = after.get(name)
-        if old == new or name == "northbound.ovn:ovn-cms-options":  # the role's record of the next key
+        if old == new or name in _RECORDS:
             continue
         if old is None and name == "ovn-cms-options":  # it is only set for unusual values, such as another MTU
             differences.append(Difference(DifferenceKind.SETTING_VALUE, name, f"to {new}"))

@@ -14,7 +14,6 @@ from ..._ovn.fault import Code, Fault
 from ..ovs import finding, tunnels
 from ..ovs.controller_status import LocalStatus, Registration, Row, is_installed, mappings
 from . import (
-    boot_deadlock,
     conntrack_limits,
     daemon_findings,
     ingress_filter,
@@ -94,7 +93,6 @@ def examine(run: Run, state: ControllerState, needed: Needed, silent: Collection
         examination.add(port_moves.check(_connected_ports(local)))
     examination.add(conntrack_limits.check(run, local))
     examination.add(ingress_filter.check(run))
-    examination.add(boot_deadlock.check(run, local))
     return examination
 
 

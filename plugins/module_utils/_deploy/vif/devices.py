@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 import socket
 from collections.abc import Callable
 from typing import Any
@@ -76,6 +77,17 @@ class Devices:
         """Run tc(8), and return its exit status, output and errors."""
         program = self._find_program("tc", opt_dirs=["/sbin", "/usr/sbin"])
         return self._run([program, *arguments]) if program else (1, "", "tc is not installed")
+
+    def try_tc(self, commands: list[list[str]]) -> str:
+        """Run commands of tc(8) in a temporary network namespace, and return the errors; empty if they work."""
+        program = self._find_program("tc", opt_dirs=["/sbin", "/usr/sbin"])
+        if not program:
+            return "tc is not installed"
+        script = " && ".join(shlex.join([program, *arguments]) for arguments in commands)
+        status, _output, errors = self._run(["unshare", "--net", "sh", "-c", script])
+        if not status:
+            return ""
+        return errors.strip() or f"tc exits with status {status}"
 
     def contains_only(self, netns: str, name: str) -> bool:
         """Whether the namespace contains no device other than `name`."""

@@ -10,25 +10,42 @@ all ACLs, unless an ingress filter drops it afterwards. The role ovn_controller 
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import Callable
 
 from ..._base.diagnostic import Diagnostic
+from ..._base.errors import TaskError
 from ..._base.untrusted_files import read_text
+from .devices import Devices
 
 FILTER = ("ingress", "pref", "6642")  # the preference marks the filter
 DROP = ("handle", "1", "bpf", "direct-action", "bytecode", "1,6 0 0 2")  # "return TC_ACT_SHOT" in classic BPF
 WITHOUT_FILTER = (("ipv4", "rp_filter", "1"), ("ipv4", "arp_ignore", "8"), ("ipv6", "disable_ipv6", "1"))
+_REMEDY = "install tc (iproute2, or iproute-tc on Enterprise Linux) and the kernel modules sch_ingress and cls_bpf"
 
-# runs tc with arguments, and returns its exit status, output and errors
-Tc = Callable[[list[str]], tuple[int, str, str]]
+
+def _commands(device: str) -> list[list[str]]:
+    """Return the arguments of tc that add the qdisc and the filter. Open vSwitch would delete the qdisc "ingress"."""
+    return [["qdisc", "add", "dev", device, "clsact"], ["filter", "replace", "dev", device, *FILTER, *DROP]]
 
 
 class IngressFilter:
     """The filter of one device."""
 
-    def __init__(self, tc: Tc, device: str) -> None:
-        self._tc = tc
+    def __init__(self, devices: Devices, device: str) -> None:
+        self._tc = devices.tc
+        self._try_tc = devices.try_tc
         self._device = device
+
+    def require(self) -> None:
+        """Fail if this host cannot add the filter. This changes nothing."""
+        errors = self._try_tc(_commands("lo"))
+        if errors:
+            raise TaskError(
+                f"this host cannot add an ingress filter ({errors}), so the workload on {self._device} would reach "
+                "the host, bypassing all ACLs",
+                option="type",
+                remedy=f"{_REMEDY}, or use type internal",
+                object=self._device,
+            )
 
     def is_set(self) -> bool:
         """Whether the device has the filter, or the sysctls that replace it."""
@@ -39,10 +56,10 @@ class IngressFilter:
         return "bytecode" in self._tc(["filter", "show", "dev", self._device, *FILTER])[1]
 
     def add(self) -> Diagnostic | None:
-        """Add the filter. If the host cannot filter, set sysctls instead, and return a warning."""
-        # it may exist. Open vSwitch would delete the qdisc "ingress".
-        self._tc(["qdisc", "add", "dev", self._device, "clsact"])
-        status, _output, errors = self._tc(["filter", "replace", "dev", self._device, *FILTER, *DROP])
+        """Add the filter. If the host cannot filter a connected device, set sysctls instead, and return a warning."""
+        add_qdisc, add_filter = _commands(self._device)
+        self._tc(add_qdisc)  # it may exist
+        status, _output, errors = self._tc(add_filter)
         if not status:
             return None
         for path, value in self._missing_sysctls():
@@ -52,7 +69,7 @@ class IngressFilter:
             "no_ingress_filter",
             self._device,
             f"no ingress filter ({errors.strip()}), so only sysctls keep the packets of the workload from this host",
-            "install tc and the kernel modules sch_ingress and cls_bpf",
+            _REMEDY,
         )
 
     def remove(self) -> None:

@@ -9,11 +9,10 @@ import hashlib
 import ipaddress
 import re
 import shutil
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import closing, suppress
 from typing import Any, Optional
 
-from ..._base.diagnostic import Diagnostic
 from ..._base.errors import InvalidValue, NotFound, TaskError
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
@@ -21,7 +20,6 @@ from ..._base.ovsdb.poll import poll
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_process
 from ..._ovn import mtu
-from ..._ovn.southbound.read import GLOBAL, PRIVATE, native_rows, of_uuid, where
 from ..faults import controller_state
 from ..ovs.controller_status import LocalStatus, southbound_remotes
 from .link import Device
@@ -56,25 +54,26 @@ def with_names(params: Mapping[str, Any]) -> dict[str, Any]:
     return {**params, **{option: value for option, value in names.items() if params[option] is None}}
 
 
-def find_port(
-    run: Run, status: LocalStatus, name: str, tls: Optional[Tls], timeout: float, wait: bool
-) -> tuple[Port, list[Diagnostic]]:
-    """Read a port in the Southbound of this chassis, and return it with the warnings about it.
-
-    Without an MTU of its own, it has that of the tunnels.
-
-    :param wait: whether to wait for the port, which ovn-northd may not have written yet.
-    :raises NotFound: the port does not exist.
-    """
+def southbound(run: Run, status: LocalStatus, port: str, tls: Optional[Tls], timeout: float) -> Client:
+    """Return a client of the Southbound of this chassis. Without `tls`, it uses the files of ovn-controller."""
     remotes = southbound_remotes(status.external_ids)
     if not remotes:
         raise InvalidValue(
             "this host has no Southbound (external_ids:ovn-remote); deploy it as a chassis first",
             option="port",
-            object=name,
+            object=port,
         )
     if not tls and any(remote.startswith("ssl:") for remote in remotes):
         tls = _tls_of_controller(run)
+    return Client("OVN_Southbound", remotes, tls, timeout, leader_only=False)
+
+
+def find_port(run: Run, status: LocalStatus, name: str, tls: Optional[Tls], timeout: float, wait: bool) -> Port:
+    """Read a port in the Southbound of this chassis. Without an MTU of its own, it has that of the tunnels.
+
+    :param wait: whether to wait for the port, which ovn-northd may not have written yet.
+    :raises NotFound: the port does not exist.
+    """
     found: list[Port] = []
     missing = NotFound(
         f"the Southbound has no switch port for workloads named {name}",
@@ -82,7 +81,7 @@ def find_port(
         remedy="add it to workloads of its network and apply that first, or check the spelling",
         object=name,
     )
-    with closing(Client("OVN_Southbound", remotes, tls, timeout, leader_only=False)) as client:
+    with closing(southbound(run, status, name, tls, timeout)) as client:
 
         def bindings(where: Sequence[Any], *columns: str) -> list[Row]:
             rows = client.select(Select("Port_Binding", (tuple(where),), columns))[0]
@@ -100,29 +99,8 @@ def find_port(
             if not wait:
                 raise missing
             poll(client, exists, lambda: missing)
-        warnings = list(_other_holder(client, name, status.external_ids.get("system-id", "")))
     found[0].mtu = found[0].mtu or str(_tunnel_mtu(run, status))
-    return found[0], warnings
-
-
-def _other_holder(client: Client, port: str, own_name: str) -> Iterator[Diagnostic]:
-    """Warn if the port is up on a chassis that still follows the Southbound. `requested-chassis` prevents a fight."""
-    binding = Select("Port_Binding", (("logical_port", "==", port), ("up", "==", True)), ("chassis", "options"))
-    for row in native_rows(client, binding)[0]:
-        if not row["chassis"] or row["options"].get("requested-chassis"):
-            continue
-        for holder in native_rows(client, of_uuid(Select("Chassis", (), ("name",)), row["chassis"]))[0]:
-            name = holder["name"]
-            if name == own_name:
-                continue
-            (settings,), reports = native_rows(client, GLOBAL, where(PRIVATE, "name", name))
-            if any(report["nb_cfg"] >= settings["nb_cfg"] for report in reports):
-                yield Diagnostic(
-                    "port_on_other_chassis",
-                    port,
-                    f"is running on {name}, so both hosts take it from each other, and its connections fail",
-                    f"unless {name} is down, remove the interface there or here with state=absent",
-                )
+    return found[0]
 
 
 def _tls_of_controller(run: Run) -> Tls:

@@ -5,22 +5,27 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import closing
 from dataclasses import dataclass, replace
 from typing import Any, Optional
 
-from ..._base.diagnostic import Diagnostic
+from ..._base.diagnostic import Diagnostic, Gate
 from ..._base.errors import NotFound, TaskError, Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.ovsdb.connection import Tls
 from ..._base.ovsdb.poll import poll
 from ..._base.program.run import Run
+from ..._base.time_limit import wait_until
 from ..ovs import controller_status, interfaces, snapshot
-from . import link, resolver, vif_port
+from . import link, other_chassis, resolver, vif_port
 from .devices import Devices
 from .ingress_filter import IngressFilter
 from .port_settings import Port
 from .vif import Vif, absent, again, find, present
+
+_RELEASE = 5  # seconds in which a chassis releases a port whose interface was just removed
 
 
 def _wait_installed(client: Client, vif: Vif, before: str | None) -> dict[str, str]:
@@ -72,20 +77,53 @@ class VifTask:
     devices: Devices
     run: Run
     params: Mapping[str, Any]
+    tls: Optional[Tls]
     check_mode: bool
     show_warnings: Callable[[Iterable[Diagnostic]], None]
+    is_accepted: Callable[[Diagnostic], bool]
+    gate: Gate
 
-    def apply(self, vif: Vif, tls: Optional[Tls]) -> dict[str, Any]:
+    def apply(self, vif: Vif) -> dict[str, Any]:
         """Bring the interface into the state of the options, and return the module's result."""
         if self.params["state"] == "absent":
             return self._with_resolver(vif, Port(), self._unplug(vif))
         if self.params["port"] and vif.kind == "internal":
-            return self._plug_port(vif, tls)
+            return self._plug_port(vif)
         return self._plug(vif)
+
+    def _refuse_harm(self, vif: Vif) -> None:
+        """Refuse to connect a workload that would reach this host, or take a port that runs elsewhere."""
+        rows = find(self.client, vif)
+        has_port = rows.interface and rows.interface["external_ids"].get("iface-id") == vif.iface_id
+        if has_port and not _has_lost_device(self.client, vif, self.devices):
+            return
+        if not vif.kind and rows.userspace:
+            IngressFilter(self.devices, vif.name).require()
+        conflict = self._conflict_with_other_chassis(vif.iface_id)
+        if conflict:
+            self.gate([conflict])
+            self.show_warnings([conflict])
+
+    def _conflict_with_other_chassis(self, port: str) -> Optional[Diagnostic]:
+        """Return the warning about a port that another chassis has, and does not release within seconds."""
+        status = controller_status.local_status(self.client)
+        patience = min(_RELEASE, self.params["timeout"] / 3)
+
+        def read() -> Optional[Diagnostic]:
+            with closing(vif_port.southbound(self.run, status, port, self.tls, patience)) as southbound:
+                return other_chassis.conflict(southbound, port, status.external_ids.get("system-id", ""))
+
+        def is_decided(conflict: Optional[Diagnostic]) -> bool:
+            return conflict is None or self.check_mode or self.is_accepted(conflict)
+
+        try:
+            return wait_until(read, time.monotonic() + patience, 0.5, is_decided)
+        except TaskError:  # with iface_id, a workload can be connected while the Southbound is down
+            return None
 
     def _protect_host(self, vif: Vif, wanted: bool) -> bool:
         """Add or remove the ingress filter of a device, and return whether it had one before."""
-        ingress_filter = IngressFilter(self.devices.tc, vif.name)
+        ingress_filter = IngressFilter(self.devices, vif.name)
         had_filter = ingress_filter.is_set() if wanted else ingress_filter.exists()
         if not self.check_mode and wanted != ingress_filter.exists():
             if wanted:
@@ -104,6 +142,7 @@ class VifTask:
                 remedy="create it first, or use type internal",
                 object=vif.name,
             )
+        self._refuse_harm(vif)
         changed, done, earlier_installation = self._add(vif)
         row = dict(done.row)
         before = dict(done.before)
@@ -201,12 +240,12 @@ class VifTask:
                 self.devices.run([["netns", "delete", netns]])
         return {"changed": changed, "row": {}, "diff": {"before": before, "after": {}}}
 
-    def _plug_port(self, vif: Vif, tls: Optional[Tls]) -> dict[str, Any]:
+    def _plug_port(self, vif: Vif) -> dict[str, Any]:
         """Create an internal interface with the settings of its port."""
         status = controller_status.local_status(self.client)
         try:
-            port, warnings = vif_port.find_port(
-                self.run, status, vif.iface_id, tls, self.params["timeout"], wait=not self.check_mode
+            port = vif_port.find_port(
+                self.run, status, vif.iface_id, self.tls, self.params["timeout"], wait=not self.check_mode
             )
         except NotFound as missing:
             if not self.check_mode:
@@ -214,7 +253,6 @@ class VifTask:
             consequence = "The task fails unless an earlier one creates the port; the diff lacks its settings."
             self.show_warnings([Diagnostic("row_assumed", "", f"{missing.message}. {consequence}")])
             return self._plug(vif)
-        self.show_warnings(warnings)
         result = self._plug(replace(vif, link=vif_port.complete(vif.link, port, vif.iface_id)))
         return self._with_resolver(vif, port, result)
 

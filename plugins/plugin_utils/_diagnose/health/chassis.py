@@ -85,7 +85,7 @@ def _is_consequence(site: CheckedSite, host: str, fault: Fault) -> bool:
 
 
 def _report_fault(report: HealthReport, host: str, fault: Fault, gateways: _Gateways) -> None:
-    if fault.code in (Code.INGRESS_FILTER_UNKNOWN, Code.BOOT_DEADLOCK):
+    if fault.code is Code.INGRESS_FILTER_UNKNOWN:
         report.fault(Severity.WARNING, About.CHASSIS, fault, host)
         return
     severity = Severity.PROBLEM

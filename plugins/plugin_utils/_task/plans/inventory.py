@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import difflib
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.nearest import is_typo
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_variables import PLAYBOOKS, variables_of
 
 _COLLECTION = Path(__file__).resolve().parents[4]
@@ -42,35 +43,53 @@ def _nearest(name: str, known: Iterable[str]) -> str:
     return "".join(difflib.get_close_matches(name, known, 1, _ALIKE))
 
 
-def inventory_names(groups: Mapping[str, Sequence[str]], variables: Iterable[str]) -> dict[str, Any]:
+def inventory_names(
+    groups: Mapping[str, Sequence[str]], variables: Iterable[Collection[str]], applies_settings: bool = False
+) -> dict[str, Any]:
     """Compare the names with those that the roles and playbooks of this collection contain.
 
-    A group whose name contains that of a known one, for instance with the number of a rack, belongs to the user.
+    A name that only resembles a known one may be the user's own, and gets a warning.
+
+    :param variables: the names of the variables of each host.
+    :param applies_settings: whether the run would lose a misspelled setting. If so, a typo stops it.
     """
     known_groups = set(_GROUP.findall(_code()))
-    known = known_variables()
-    endings = [name.removeprefix("ovn_") for name in known - known_groups]  # the common prefix makes no names similar
     refusals: list[str] = []
     warnings: list[Diagnostic] = []
     for group in sorted(groups.keys() - known_groups):
         meant = _nearest(group, known_groups)
-        if meant and meant not in group and set(groups[group]) - set(groups.get(meant, ())):
-            unknown = Diagnostic(
-                "unknown_group", f"Group {group}", "northbound.ovn does not use this group", f"did you mean {meant}?"
-            )
-            if meant in _NEEDED and not groups.get(meant):
-                refusals.append(unknown.text)
-            else:
-                warnings.append(unknown)
-    for variable in sorted(set(variables) - known):
-        meant = _nearest(variable.removeprefix("ovn_"), endings)
-        if meant:
-            warnings.append(
-                Diagnostic(
-                    "unknown_variable",
-                    f"Variable {variable}",
-                    "northbound.ovn does not read this variable",
-                    f"did you mean ovn_{meant}?",
-                )
-            )
+        if not meant or meant in group:  # the user's own, for instance with the number of a rack
+            continue
+        if set(groups[group]) <= set(groups.get(meant, ())):
+            continue
+        stops = applies_settings and _is_misspelled(group, meant)
+        message = "northbound.ovn does not use this group"
+        unknown = Diagnostic("unknown_group", f"Group {group}", message, f"did you mean {meant}?", existing=not stops)
+        if meant in _NEEDED and not groups.get(meant):
+            refusals.append(unknown.text)
+        else:
+            warnings.append(unknown)
+    warnings += _unknown_variables([set(names) for names in variables], known_groups, applies_settings)
     return {"refusals": refusals, "warnings": warnings}
+
+
+def _unknown_variables(hosts: list[set[str]], known_groups: set[str], applies_settings: bool) -> Iterator[Diagnostic]:
+    known = known_variables()
+    endings = [name.removeprefix("ovn_") for name in known - known_groups]  # the common prefix makes no names similar
+    for variable in sorted(set().union(*hosts) - known):
+        ending = _nearest(variable.removeprefix("ovn_"), endings)
+        if not ending:
+            continue
+        meant = f"ovn_{ending}"
+        # A host that has both variables loses no setting, and can derive one from the other.
+        is_lost = any(variable in names and meant not in names for names in hosts)
+        stops = applies_settings and is_lost and _is_misspelled(variable, meant)
+        message = "northbound.ovn does not read this variable"
+        yield Diagnostic(
+            "unknown_variable", f"Variable {variable}", message, f"did you mean {meant}?", existing=not stops
+        )
+
+
+def _is_misspelled(name: str, known: str) -> bool:
+    """Whether a name has one typo. Another prefix, as in ovs_chassis, or an added suffix does not count."""
+    return name.startswith("ovn") and not name.startswith(known) and is_typo(name, known)

@@ -10,7 +10,6 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.addresses import default_address, stated_address
-from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
 
 _ALL_ADDRESSES = ("0.0.0.0", "::")
@@ -23,8 +22,6 @@ def lone_overrides(role: str, play: Play, settings: Mapping[str, Any]) -> Iterat
         yield from _listener_elsewhere(play, settings, "ovn_databases_listen_addresses", remotes)
     if role == "ovn_relay":
         yield from _listener_elsewhere(play, settings, "ovn_relay_address", ["ovn_sb_remotes"])
-    if role == "ovn_controller":
-        yield from _name_without_certificate(play, settings)
 
 
 def _listener_elsewhere(
@@ -44,19 +41,4 @@ def _listener_elsewhere(
             f"{variable} does not include {address}, to which the other roles connect. Their daemons will lose "
             "this server.",
             f"Use {address}, or set {', '.join(remotes)} for all hosts.",
-        )
-
-
-def _name_without_certificate(play: Play, settings: Mapping[str, Any]) -> Iterator[Diagnostic]:
-    if not is_true(settings.get("ovn_controller_tls")) or settings.get("ovn_pki_mode") == "provided":
-        return
-    name = settings.get("ovn_controller_system_id")
-    certified = settings.get("ovn_pki_common_name") or settings.get("ovn_system_id") or play.host
-    if name and name != certified:
-        yield Diagnostic(
-            "chassis_name_not_certified",
-            play.host,
-            f"the chassis name is {name}, but the ovn_pki role issues its certificate for {certified}. The "
-            "Southbound then rejects the chassis.",
-            "Set ovn_system_id in the inventory instead, which both roles use.",
         )

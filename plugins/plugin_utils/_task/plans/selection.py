@@ -45,22 +45,28 @@ class Run(NamedTuple):
     reads_role_defaults: bool = False
     changes_trial_site: bool = False
     lacks_real_hosts: bool = False
+    applies_settings: bool = False
 
 
 def inventory(
-    groups: Groups, variables: Iterable[str], run: Mapping[str, Any], key_paths: Iterable[Mapping[str, str]] = ()
+    groups: Groups,
+    variables: Iterable[Sequence[str]],
+    run: Mapping[str, Any],
+    key_paths: Iterable[Mapping[str, str]] = (),
 ) -> dict[str, Any]:
     """Return the misspelled names and misplaced secrets, or else the first reason why the playbook cannot run.
 
+    :param variables: the names of the variables of each host.
     :param key_paths: the hosts' variables for the paths of keys, certificates and the kubeconfig.
     """
-    result = inventory_names(groups, variables)
+    this_run = Run(**run)
+    result = inventory_names(groups, variables, this_run.applies_settings)
     misplaced: set[str] = set()
     for settings in key_paths:
         misplaced.update(misplaced_secrets(settings))
     result["refusals"] += sorted(misplaced)
     if not result["refusals"]:
-        result["refusals"] = list(islice(_refusals(groups, Run(**run)), 1))
+        result["refusals"] = list(islice(_refusals(groups, this_run), 1))
     return result
 
 

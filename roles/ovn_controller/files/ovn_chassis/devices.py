@@ -104,7 +104,12 @@ def add_pair(device: str, peer: str, mac: str, mtu: str, userspace: bool) -> Non
     links.add_veth(device, peer, mac, int(mtu))
     if userspace:
         disable_checksum_offload(peer)
-        protect_host(device)
+        reason = protect_host(device)
+        if reason:
+            raise Problem(
+                f"this host cannot add an ingress filter ({reason}), so the workload would reach the host, bypassing "
+                "all ACLs; install the kernel modules sch_ingress and cls_bpf"
+            )
 
 
 def delete_pair(device: str) -> None:

@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.tests.support.ovn import Chassis
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import schemas
-from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module
+from ansible_collections.northbound.ovn.tests.support.runner import Result, run_module, warning_codes
 from ansible_collections.northbound.ovn.tests.support.steps import Bench, Step
 
 
@@ -118,40 +118,62 @@ def test_lifecycle(local: Local) -> None:
 
 
 def test_items_of_other_programs(local: Local) -> None:
-    """The module removes only items with a record of adding them.
-
-    Without a record, as in a site of the first releases, all existing items stay.
-    """
+    """The module removes only items that a task has listed, also if they existed before."""
     mappings, record = (
         "'external_ids:ovn-bridge-mappings=\"{}\"'",
         '\'external_ids:"northbound.ovn:ovn-bridge-mappings"="{}"\'',
     )
-    old = KEYS + mappings.format("old:br-old,UP2:br-ex")
-    local.both(old)
+    local.both(KEYS + mappings.format("old:br-old,UP2:br-ex"))
     done = local.run(
         "chassis",
         [
-            Step({"keep_others": True, "bridge_mappings": {"old": "br-old"}, "cms_options": []}, changed=False),
+            Step({"keep_others": True, "bridge_mappings": {}, "cms_options": []}, changed=False),
             Step(
-                {"keep_others": True, "bridge_mappings": {"new": "br-new", "old": "br-old"}},
-                same_as=f"{KEYS}{mappings.format('new:br-new,old:br-old,UP2:br-ex')} {record.format('new:br-new')}",
+                {"keep_others": True, "bridge_mappings": {"old": "br-old"}},
+                same_as=KEYS + record.format("old:br-old"),
+            ),
+            Step(
+                {"keep_others": True, "bridge_mappings": {"new": "br-new"}},
+                same_as=f"{KEYS}{mappings.format('new:br-new,UP2:br-ex')} {record.format('new:br-new')}",
             ),
             Step(
                 {"keep_others": True, "bridge_mappings": {"new": "br-next"}},
-                same_as=f"{KEYS}{mappings.format('new:br-next,old:br-old,UP2:br-ex')} {record.format('new:br-next')}",
+                same_as=f"{KEYS}{mappings.format('new:br-next,UP2:br-ex')} {record.format('new:br-next')}",
             ),
             Step(
                 {"keep_others": True, "bridge_mappings": {}},
-                same_as=(old, "remove open_vswitch . external_ids '\"northbound.ovn:ovn-bridge-mappings\"'"),
+                same_as=(
+                    KEYS + mappings.format("UP2:br-ex"),
+                    "remove open_vswitch . external_ids '\"northbound.ovn:ovn-bridge-mappings\"'",
+                ),
             ),
         ],
     )
-    assert done["others"] == {"ovn-bridge-mappings": ["old:br-old", "UP2:br-ex"]}
+    assert done["others"] == {"ovn-bridge-mappings": ["UP2:br-ex"]}
     removal = Step(
         {"keep_others": True, "external_ids": {"ovn-bridge-mappings": None}},
         same_as="remove open_vswitch . external_ids ovn-bridge-mappings",
     )
     local.run("chassis", [removal])
+
+
+def test_adopted_cms_options(local: Local) -> None:
+    local.both(KEYS + "'external_ids:ovn-cms-options=\"enable-chassis-as-gw,availability-zones=az1,card=7\"'")
+
+    def options_after(*listed: str) -> set[str]:
+        row = local.module("chassis", {"keep_others": True, "cms_options": list(listed)})["row"]
+        return set(row["external_ids"]["ovn-cms-options"].split(","))
+
+    assert options_after("enable-chassis-as-gw") == {"enable-chassis-as-gw", "availability-zones=az1", "card=7"}
+    assert options_after("availability-zones=az2") == {"availability-zones=az2", "card=7"}
+
+
+def test_overridden_change_is_refused(local: Local) -> None:
+    local.both(KEYS + "external_ids:ovn-encap-tos=4 external_ids:ovn-encap-tos-aa=8")
+    unchanged = local.module("chassis", {"encap_tos": "4"}, warnings=True)
+    assert warning_codes(unchanged) == ["chassis_key_overridden"]
+    local.refused("chassis", {"encap_tos": "16"}, "add {ovn-encap-tos-aa: null} to external_ids", code="conflict")
+    assert local.module("chassis", {"encap_tos": "16", "external_ids": {"ovn-encap-tos-aa": None}})["changed"]
 
 
 @pytest.mark.parametrize(
@@ -238,7 +260,7 @@ def test_bridges(chassis: Chassis, sb: Ovsdb) -> None:
     for check in (True, False):
         assert not run_module("chassis", args, check=check)["changed"]
 
-    args["bridges"] = [{"name": "br-ex", "interfaces": ["p1", "p2"], "mac": "02:00:00:00:00:12"}]
+    args["bridges"] = [{"name": "br-ex", "interfaces": ["p1", "p2"], "bond": "none", "mac": "02:00:00:00:00:12"}]
     assert run_module("chassis", args)["changed"]
     assert ovs.ctl("list-ports", "br-ex").split() == ["p1", "p2"]
     assert ovs.ctl("get", "bridge", "br-ex", "fail_mode").strip() == "standalone"
@@ -257,6 +279,24 @@ def test_bridges(chassis: Chassis, sb: Ovsdb) -> None:
     assert run_module("chassis", args)["changed"]
     assert "br-ex" not in ovs.ctl("list-br")
     assert not run_module("chassis", args)["changed"]
+
+
+def test_two_interfaces_form_no_loop(chassis: Chassis) -> None:
+    def configure(bond: str | None, **how: Any) -> Result:
+        bridge = {"name": "br-ex", "interfaces": ["p1", "p2"], "prune": True}
+        if bond:
+            bridge["bond"] = bond
+        return run_module("chassis", {"db": chassis.ovs.unix, "bridges": [bridge]}, **how)
+
+    for check in (True, False):
+        assert "add bond: none" in configure(None, check=check, fails="conflict")["msg"]
+    assert "br-ex" not in chassis.ovs.ctl("list-br")
+    configure("active-backup")
+    configure(None, fails="conflict")
+    assert chassis.ovs.ctl("list-ports", "br-ex").split() == ["bond-br-ex"]
+    configure("none")
+    assert chassis.ovs.ctl("list-ports", "br-ex").split() == ["p1", "p2"]
+    assert not configure(None)["changed"]
 
 
 def test_network_gets_another_bridge(chassis: Chassis) -> None:
@@ -354,7 +394,7 @@ def test_interfaces_of_a_bridge(directory: Path, sb: Ovsdb) -> None:
             assert host.module("chassis", args, check=check)["diff"]["before"]["down"] == ["eth2"]
         assert ",UP" in host.run("ip", "link", "show", "dev", "eth2")
 
-        args["bridges"][0]["interfaces"] = ["eth2", "eth9"]
+        args["bridges"][0].update(interfaces=["eth2", "eth9"], bond="none")
         for dummy in range(2):  # also when the interface is already in the database
             refused = host.module("chassis", args, fails="ovsdb_error")
             assert (

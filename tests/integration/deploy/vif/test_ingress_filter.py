@@ -18,6 +18,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import C
 from ansible_collections.northbound.ovn.tests.support.container_host import ENTRY_SCRIPTS, FILES, ContainerHost, mac_of
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
+from ansible_collections.northbound.ovn.tests.support.runner import warning_codes
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.traffic.barrier import drain
 from ansible_collections.northbound.ovn.tests.support.traffic.ping import ping
@@ -219,6 +220,30 @@ def test_host_without_the_command(tmp_path: Path, monkeypatch: pytest.MonkeyPatc
     (fault,) = ingress_filter.check(lambda _command: (1, "", "Traceback\nKeyError: 'check'\n"))
     assert fault.code is Code.INGRESS_FILTER_UNKNOWN
     assert fault.seen.endswith("status 1: KeyError: 'check'")
+
+
+def test_vif_without_the_filter(host: ContainerHost, directory: Path) -> None:
+    """A new device is refused, and a connected one gets the sysctls. The kernel of the test cannot lose a module."""
+    wrapper = directory / "tc"
+    wrapper.write_text("#!/bin/sh\necho 'Error: TC classifier not found.' >&2\nexit 2\n")
+    wrapper.chmod(0o755)
+    host.run("mount", "--bind", str(wrapper), "/usr/sbin/tc")  # only in the namespace of this host
+    add_device(host)
+    for check in (True, False):
+        assert "cls_bpf" in host.module("vif", VIF, check=check, fails="TC classifier not found")["msg"]
+    assert "veth1" not in host.ovs.ctl("list-ports", "br-int")
+    plug(host)
+    assert warning_codes(host.module("vif", VIF, warnings=True)) == ["no_ingress_filter"]
+
+
+def test_driver_without_the_filter(host: ContainerHost) -> None:
+    code = (
+        "from ovn_chassis import devices; devices.links.SHOT = b''; "
+        f"devices.add_pair('pod1', 'pod1p', '{mac_of(1)}', '1400', userspace=True)"
+    )
+    status, _output, errors = run_on(host, [sys.executable, "-c", code])
+    assert status
+    assert "cannot add an ingress filter" in errors
 
 
 def test_kernel_without_the_filter(host: ContainerHost) -> None:

@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn import marks as _marks
 from ansible_collections.northbound.ovn.tests.support.isolated_chassis import IsolatedChassis
 from ansible_collections.northbound.ovn.tests.support.ovn import northd
@@ -299,6 +300,50 @@ def test_settings_of_a_port(host: IsolatedChassis, nb: Ovsdb) -> None:
     assert host.module("vif", missing, check=True, warnings=True)["row"]["name"].startswith("vif")
     result = host.module("vif", {**missing, "timeout": EXPIRING_TIMEOUT}, fails="not_found")
     assert result["failure"]["code"] == "not_found"
+
+
+@pytest.fixture(name="second")
+def _second(host: IsolatedChassis, directory: Path, sb: Ovsdb) -> Iterator[IsolatedChassis]:
+    """Another chassis, while web-1 runs on the first."""
+    host.ovs.ctl("set", "Open_vSwitch", ".", "external_ids:ovn-encap-ip=127.0.0.2")
+    wait_for(lambda: sb.row("Encap")["ip"] == "127.0.0.2", "the first tunnel address is free")
+    host.module("vif", ONE)
+    second = IsolatedChassis(directory, sb, "h2")
+    wait_for(lambda: sb.row("Port_Binding", ["logical_port", "==", "web-1"])["up"] is True, "web-1 is up")
+    yield second
+    second.stop()
+
+
+def test_port_of_another_chassis(host: IsolatedChassis, second: IsolatedChassis, nb: Ovsdb) -> None:
+    """It is refused in every form of the task, except for a live migration and after its removal there."""
+    second.run("ip", "link", "add", "tap1", "type", "veth", "peer", "name", "wire1")
+    device = {"name": "tap1", "type": "system", "iface_id": "web-1"}
+    for args, check in ((ONE, True), (device, True), ({**ONE, "port": "web-1"}, True), ({**ONE, "timeout": 6}, False)):
+        refused = second.module("vif", args, check=check, warnings=True, fails="stopped")
+        assert "web-1: is running on h1" in refused["msg"]
+    assert (interfaces(second), second.run("ls", "/run/netns")) == ({}, "")
+    assert not host.module("vif", ONE)["changed"]
+
+    nb.ctl("--wait=sb", "lsp-set-options", "web-1", "requested-chassis=h1,h2")
+    assert second.module("vif", device, check=True)["changed"]
+    nb.ctl("--wait=hv", "lsp-set-options", "web-1")
+    host.module("vif", {**ONE, "state": "absent"})
+    assert second.module("vif", ONE)["changed"]
+
+
+def test_port_of_a_dead_chassis(host: IsolatedChassis, second: IsolatedChassis, nb: Ovsdb, sb: Ovsdb) -> None:
+    """Until the chassis has missed a change, only the user knows that it is down."""
+    host.controller.kill()
+    refused = second.module("vif", ONE, check=True, warnings=True, fails="stopped")
+    accepted = yaml.safe_load(refused["msg"].rpartition("accept_warnings: ")[2])
+    assert accepted == [{"code": "port_on_other_chassis", "object": "web-1"}]
+    assert second.module("vif", {**ONE, "accept_warnings": accepted}, check=True, warnings=True)["changed"]
+
+    nb.ctl("--wait=sb", "sync")
+    assert second.module("vif", ONE)["row"]["external_ids"]["ovn-installed"] == "true"
+    sb.daemon.stop()
+    assert second.module("vif", {"name": "vm2", "iface_id": "web-2", "wait_installed": False, "timeout": 6})["changed"]
+    sb.daemon.start()
 
 
 FREE = {**ONE, "iface_id": "web-2"}  # no interface has this port

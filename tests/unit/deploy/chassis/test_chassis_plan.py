@@ -275,12 +275,12 @@ def test_host_without_an_address() -> None:
 def test_bridges() -> None:
     mappings = [
         {"network": "a", "bridge": "br-ex", "interfaces": ["eth2"]},
-        {"network": "b", "bridge": "br-ex", "interfaces": ["eth2", "eth3"]},
+        {"network": "b", "bridge": "br-ex", "interfaces": ["eth2", "eth3"], "bond": "none"},
         {"network": "c", "bridge": "br-phy"},
     ]
     made = plan(bridge_mappings=mappings)
     assert made["bridges"] == [
-        {"name": "br-ex", "interfaces": ["eth2", "eth3"], "prune": True},
+        {"name": "br-ex", "interfaces": ["eth2", "eth3"], "bond": "none", "prune": True},
         {"name": "br-phy", "interfaces": [], "prune": True},
     ]
     assert made["bridge_mappings"] == {"a": "br-ex", "b": "br-ex", "c": "br-phy"}
@@ -295,7 +295,7 @@ def test_bridges() -> None:
     }
     assert made["bridges"] == [
         underlay,
-        {"name": "br-ex", "interfaces": ["eth2", "eth3"], "prune": True, "datapath_type": "netdev"},
+        {"name": "br-ex", "interfaces": ["eth2", "eth3"], "bond": "none", "prune": True, "datapath_type": "netdev"},
     ]
     assert plan(datapath="netdev", underlay_bridge="")["bridges"] == []
 

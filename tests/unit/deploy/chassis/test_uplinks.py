@@ -91,7 +91,7 @@ def test_kinds() -> None:
         {"network": "lan", "bridge": "br-of-the-lan", "linux_bridge": "vmbr0"},
         bond,
     )
-    assert (made["problems"], made["warnings"]) == ([], [])
+    assert made["problems"] == []
     routed, bridged = made["uplinks"]
     forward = [{"protocol": "udp", "port": 443, "to": "192.168.250.20", "to_port": 443}]
     assert routed["host"] == {"addresses": ["192.168.250.1/24", "fd00:250::1/64"], "forward": forward}
@@ -121,8 +121,15 @@ def test_mtu_of_workloads(settings: dict[str, Any], mtu: int) -> None:
     assert plan(host(), **settings)["uplinks"][0]["workload_mtu"] == mtu
 
 
-def test_loop() -> None:
-    assert "eth1 and eth2 form a loop" in plan({"interfaces": ["eth1", "eth2"]})["warnings"][0].text
+def test_new_bridge_forms_no_loop() -> None:
+    both = {"interfaces": ["eth1", "eth2"]}
+    two_networks = [{"interfaces": ["eth1"]}, {"network": "other", "interfaces": ["eth2"]}]
+    underlay = {"datapath": "netdev", "underlay_bridge": "br-ex", "underlay_interface": "eth1"}
+    for made in (plan(both), plan(*two_networks), plan({"interfaces": ["eth2"]}, **underlay)):
+        (problem,) = made["problems"]
+        assert "br-ex would forward between eth1 and eth2" in problem
+    assert plan({**both, "bond": "none"}, two_networks[1])["problems"] == []
+    assert plan({"interfaces": ["eth1"]}, **underlay)["problems"] == []
 
 
 def test_address_is_removed_before_its_ip_version(monkeypatch: pytest.MonkeyPatch) -> None:

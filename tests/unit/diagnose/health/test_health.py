@@ -1062,10 +1062,9 @@ def test_many_findings_leave_the_first_remedy_in_the_last_screen() -> None:
     assert summary[-1].startswith("more     32 more")
 
 
-@pytest.mark.parametrize("code", ["ingress_filter_unknown", "boot_deadlock"])
-def test_finding_that_is_only_a_warning(code: str) -> None:
+def test_finding_that_is_only_a_warning() -> None:
     hosts = site()
-    put(hosts, "h1.controller.findings", [finding(code)])
+    put(hosts, "h1.controller.findings", [finding("ingress_filter_unknown")])
     assert "OVN is healthy: no problems, 1 warning in what was checked." in report(hosts)["summary"]
 
 
