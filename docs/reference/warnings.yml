@@ -382,9 +382,6 @@
     chassis_key_overridden:
       level: error
       meaning: A key for this chassis alone overrides a setting.
-    database_ports_unfiltered:
-      level: inform
-      meaning: Any chassis can write the whole Southbound.
     encap_incomplete:
       level: inform
       meaning: A chassis has a tunnel type without an address, or the reverse.
@@ -396,10 +393,10 @@
       meaning: A cluster has an even number of members.
     filter_admits_more:
       level: inform
-      meaning: The database filter admits hosts that the play does not name.
+      meaning: The database filter admits hosts that the settings do not list.
     filter_not_extended:
       level: inform
-      meaning: The filter of a database host may not refuse new chassis.
+      meaning: The filter of a database host lacks the hosts of this run.
     host_outside_group:
       level: inform
       meaning: A host is not in the inventory group of its role.
@@ -662,6 +659,9 @@
     database_filter_changed:
       level: error
       meaning: The rules of the database filter were deleted or changed.
+    database_ports_unfiltered:
+      level: error
+      meaning: Unlisted hosts reach the unrestricted database ports.
     disk_full:
       level: error
       meaning: A disk is full.

@@ -21,3 +21,4 @@ lab:
     h3: {ansible_host: "{{ lab_prefix }}-h3"}
   vars:
     ovn_interconnect_zone: west
+    ovn_firewall_sites: ["{{ lab_net }}.0.12"] # c2

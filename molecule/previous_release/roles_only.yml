@@ -1,5 +1,5 @@
 ---
-- name: Verify that the roles take no access from a running site, and warn until it has the port filter
+- name: Verify that the roles give a running site the new defaults without losing a packet
   hosts: "{{ 'ovn_central[0]' if lookup('ansible.builtin.env', 'LAB_ROLES_ONLY') else [] }}"
   gather_facts: false
   module_defaults:
@@ -13,41 +13,11 @@
         argv: "{{ ['ansible-playbook', lab_roles_playbook] + lab_inventories }}"
       register: lab_roles
       changed_when: false
-      failed_when: lab_roles.rc != 0 or 'ovn_firewall_refuse' not in lab_roles.stderr
       environment: "{{ lab_output }}"
       delegate_to: localhost
       vars: &local {ansible_connection: local, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
 
-    - name: Check that a run for one chassis warns too
-      ansible.builtin.command:
-        argv: "{{ ['ansible-playbook', lab_roles_playbook, '--limit=h1'] + lab_inventories }}"
-      register: lab_roles
-      changed_when: false
-      failed_when: lab_roles.rc != 0 or 'ovn_firewall_refuse' not in lab_roles.stderr
-      environment: "{{ lab_output }}"
-      delegate_to: localhost
-      vars: *local
-
-    - name: Check that a chassis still reaches the unrestricted Southbound
-      ansible.builtin.command:
-        argv: [python3, /opt/lab/reach.py, "{{ hostvars['h1'].lab_mgmt_address }}", "{{ lab_mgmt_address }}", 16642/tcp]
-      register: lab_reached
-      changed_when: false
-      failed_when: lab_reached.stdout | from_json != ['16642/tcp']
-      delegate_to: h1
-
-    - name: Check that health reports the missing filter
-      ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
-      vars: {run: {playbook: health, says: the database ports have no filter, changes: false}}
-
-    - name: Install the filter, as the upgrade guide says
-      ansible.builtin.command:
-        argv: "{{ ['ansible-playbook', playbook_dir ~ '/filter.yml'] + lab_inventories }}"
-      changed_when: true
-      delegate_to: localhost
-      vars: *local
-
-    - name: Check that the roles no longer warn, and change nothing
+    - name: Check that a second run changes nothing
       ansible.builtin.command: *roles
       register: lab_roles
       changed_when: false

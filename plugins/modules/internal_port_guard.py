@@ -12,6 +12,7 @@ version_added: 1.0.0
 description:
   - Blocks hosts at some ports, with rules in a separate C(nftables) table and in C(/etc/northbound-ovn.nft).
   - A host's address takes precedence over a network that contains it. The host itself always reaches its ports.
+  - A connected client that has relied on an open port is spared, until a task with O(prune) finds it disconnected.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 options:
@@ -31,7 +32,7 @@ options:
         elements: str
         default: []
       others:
-        description: Whether unlisted hosts may reach the port. It stays open while such a host is connected.
+        description: Whether unlisted hosts may reach the port.
         type: bool
         default: true
   refused:
@@ -39,6 +40,20 @@ options:
     type: list
     elements: str
     default: []
+  spared:
+    description: The RV(spared) results of the other servers, whose clients fail over to this one.
+    type: list
+    elements: dict
+    default: []
+    suboptions:
+      port:
+        description: The port that the client uses.
+        type: int
+        required: true
+      address:
+        description: The client's address.
+        type: str
+        required: true
   prune:
     description: Remove earlier rules that the options do not contain. Without any rule, remove the table and the file.
     type: bool
@@ -64,10 +79,6 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-unsupported:
-  description: Why this host cannot have the rules. Nothing has changed then.
-  returned: success
-  type: str
 ports:
   description: Ports that the new rules guard.
   returned: changed
@@ -93,20 +104,16 @@ refused:
   returned: success
   type: list
   elements: str
-had_rules:
-  description: Whether the host had stored rules before the task.
-  returned: success
-  type: bool
 kept:
   description: Addresses and networks that stay admitted only because of O(keep_admitted).
   returned: success
   type: list
   elements: str
 spared:
-  description: Connected unlisted hosts, at ports that stay open because of them.
+  description: The C(port) and C(address) of each unlisted client that keeps its access.
   returned: success
   type: list
-  elements: str
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -114,13 +121,15 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 quick_start()
 
 import os
+from ipaddress import ip_address
 from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import TaskError
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.guard import (
     FILE,
     TABLE,
-    Guard,
+    Peer,
     extended,
     loaded,
     needlessly_admitted,
@@ -128,31 +137,14 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.gu
     peers,
     render,
     stored,
-    strangers,
     turned_away,
     wanted,
     with_admitted,
+    with_spared,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
-
-def check_connections(module: AnsibleModule, earlier: Guard, after: Guard) -> tuple[list[str], list[str]]:
-    """Return the connected peers that the new rules refuse, and those that they spare.
-
-    A port that is about to close to unlisted peers stays open in `after` while such peers are connected.
-    """
-    if not after.admitted:
-        return [], []
-    connected = peers(module.run_command, module.get_bin_path("ss", required=True))
-    refused = []
-    spared = []
-    for port in after.admitted:
-        listed, others = strangers(after, port, connected.get(port, ()))
-        refused += [f"{peer} at {port}" for peer in listed]
-        if others and port not in earlier.closed:
-            after.closed.remove(port)
-            spared += [f"{peer} at {port}" for peer in others]
-    return refused, spared
+_WITHOUT_FILTER = "If another firewall protects the database ports, set ovn_firewall_refuse: nobody"
 
 
 def manage(module: AnsibleModule) -> dict[str, Any]:
@@ -168,37 +160,51 @@ def manage(module: AnsibleModule) -> dict[str, Any]:
         after = with_admitted(earlier, after)
     elif not module.params["prune"]:
         after = extended(earlier, after)
-    refused, spared = check_connections(module, earlier, after)
+    connected = peers(module.run_command, module.get_bin_path("ss", required=True)) if after.admitted else set()
+    elsewhere = [Peer(peer["port"], str(ip_address(peer["address"]))) for peer in module.params["spared"]]
+    after = with_spared(earlier, after, connected, elsewhere)
 
     text = render(after)
     result: dict[str, Any] = {
         "changed": False,
-        "unsupported": "",
         "added": [],
         "removed": [],
         "refused": [],
-        "had_rules": bool(before),
         "kept": sorted(kept),
-        "spared": spared,
+        "spared": [peer._asdict() for peer in sorted(after.spared)],
     }
     nft = module.get_bin_path("nft")
-    if not nft:
-        return {**result, "unsupported": "nft is not installed" if text else ""}
-    if text == before and loaded(module.run_command, nft, text):
+    if not nft and text:
+        raise TaskError("the database port filter needs nft", remedy=f"install nftables. {_WITHOUT_FILTER}")
+    if not nft or (text == before and loaded(module.run_command, nft, text)):
         return result
-    command = [nft, "--check", "--file", "-"] if module.check_mode else [nft, "--file", "-"]
-    # An empty table is created first, so that it can be deleted in any case.
-    status, _output, error = module.run_command(command, data=text or f"table {TABLE}\ndelete table {TABLE}\n")
-    if status:
-        return {**result, "unsupported": error.strip().splitlines()[0] if text else ""}
+    load(module, nft, text)
     if not module.check_mode:
         save(module, text)
     if module._diff:
         result["diff"] = {"before": before, "after": text, "before_header": FILE, "after_header": FILE}
-    result.update(ports=sorted(after.admitted), closed=sorted(after.closed))
-    added = sorted(turned_away(after) - turned_away(earlier))
-    removed = sorted(turned_away(earlier) - turned_away(after))
-    return {**result, "changed": True, "added": added, "removed": removed, "refused": refused}
+    disconnected = sorted(filter(after.refuses, connected - after.spared))
+    result.update(
+        changed=True,
+        ports=sorted(after.admitted),
+        closed=sorted(after.closed),
+        added=sorted(turned_away(after) - turned_away(earlier)),
+        removed=sorted(turned_away(earlier) - turned_away(after)),
+        refused=[f"{peer.address} at {peer.port}" for peer in disconnected],
+    )
+    return result
+
+
+def load(module: AnsibleModule, nft: str, text: str) -> None:
+    """Replace the kernel's rules, or in check mode test that it accepts them."""
+    command = [nft, "--check", "--file", "-"] if module.check_mode else [nft, "--file", "-"]
+    # An empty table is created first, so that it can be deleted in any case.
+    status, _output, error = module.run_command(command, data=text or f"table {TABLE}\ndelete table {TABLE}\n")
+    if status and text:
+        reason = error.strip().partition("\n")[0]
+        raise TaskError(
+            f"nft cannot load the database port filter: {reason}", remedy=f"correct this. {_WITHOUT_FILTER}"
+        )
 
 
 def save(module: AnsibleModule, text: str) -> None:
@@ -219,10 +225,12 @@ def main() -> None:
         "admitted": {"type": "list", "elements": "str", "default": []},
         "others": {"type": "bool", "default": True},
     }
+    peer = {"port": {"type": "int", "required": True}, "address": {"type": "str", "required": True}}
     module = AnsibleModule(
         argument_spec={
             "ports": {"type": "list", "elements": "dict", "required": True, "options": port},
             "refused": {"type": "list", "elements": "str", "default": []},
+            "spared": {"type": "list", "elements": "dict", "default": [], "options": peer},
             "prune": {"type": "bool", "default": False},
             "keep_admitted": {"type": "bool", "default": False},
             "create": {"type": "bool", "default": True},

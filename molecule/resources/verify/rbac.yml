@@ -1,5 +1,5 @@
 ---
-# A chassis can write only its own rows in the Southbound. The common name of its certificate identifies it.
+# RBAC limits what a chassis can write to the Southbound. The common name of its certificate identifies it.
 - name: Write to the row of h1 from h1
   ansible.builtin.command:
     argv: "{{ lab_sbctl + ['set', 'Chassis', 'h1', 'external_ids:lab=h1'] }}"

@@ -37,7 +37,6 @@ INFORM = [
     "chassis_private_stale",
     "clock_differs",
     "daemon_needs_restart",
-    "database_ports_unfiltered",
     "dhcp_router_missing",
     "dhcp_router_outside_subnet",
     "disk_space_low",

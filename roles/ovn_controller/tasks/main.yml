@@ -18,7 +18,6 @@
           tags: [ovn_controller_configure]
       vars:
         __ovn_firewall_own_remotes: "{{ ovn_controller_sb_remotes }}"
-        __ovn_firewall_expects_filters: "{{ not ansible_check_mode }}"
       when: __ovn_names_does_site_steps and 'ovn_chassis' in group_names
       tags: [ovn_controller_configure]
 

@@ -65,7 +65,7 @@ argument_specs:
         default: false
       ovn_databases_rbac:
         description:
-          - Whether clients on Southbound port 6642 get the V(ovn-controller) RBAC role, which limits each chassis to writing its own rows. Port 16642, which
+          - Whether clients on Southbound port 6642 get the V(ovn-controller) RBAC role, which limits what a chassis can write. Port 16642, which
             ovn-northd and operators use, is unrestricted.
           - Requires TLS, because the certificate identifies the client. Defaults to the value of O(ovn_databases_tls).
         type: bool

@@ -13,7 +13,6 @@
     tasks_from: protect_databases
     apply:
       tags: [ovn_databases_install]
-  vars: {__ovn_firewall_is_new_site: "{{ __ovn_databases_plan.is_new_site }}"}
   when: __ovn_names_does_site_steps
   tags: [ovn_databases_install]
 

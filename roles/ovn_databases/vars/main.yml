@@ -143,7 +143,7 @@ __ovn_databases_rules:
       in the directory of the collection shows.
   - holds: "{{ not __ovn_databases_pair or not __ovn_databases_in_batches }}"
     message: "serial: with ovn_databases_mode active-backup, both hosts must run together. Remove serial from this play."
-  - holds: "{{ ovn_firewall_refuse | default('chassis') in ['chassis', 'unlisted', 'nobody'] }}"
+  - holds: "{{ ovn_firewall_refuse | default('unlisted') in ['chassis', 'unlisted', 'nobody'] }}"
     message: ovn_firewall_refuse is '{{ ovn_firewall_refuse | default('') }}', but must be one of chassis, unlisted and nobody.
   - holds: "{{ ovn_databases_listen_addresses | length > 0 }}"
     message: >-

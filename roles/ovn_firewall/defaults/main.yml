@@ -1,6 +1,6 @@
 ---
-# Who may not reach the databases: chassis, everybody who is not listed (unlisted), or nobody.
-ovn_firewall_refuse: "{{ 'unlisted' if ovn_production | default(false) | bool else 'chassis' }}"
+# Who may not reach the databases: everybody who is not listed (unlisted), only the chassis, or nobody.
+ovn_firewall_refuse: unlisted
 
 # Addresses and networks of the chassis. By default, those of the hosts in the group ovn_chassis.
 ovn_firewall_chassis: []

@@ -3,7 +3,7 @@ argument_specs:
   main:
     short_description: Open OVN's ports and restrict database access
     description:
-      - Installs nftables rules that block chassis from the database ports that they do not need, and that allow only cluster members on the Raft ports.
+      - Installs nftables rules that admit only listed hosts to the unrestricted database ports, and only cluster members to the Raft ports.
       - Checks the firewalld or ufw rules against the ports that OVN's daemons need. With C(ovn_manage_firewall=true), the role opens each port to the hosts
         that need it. Otherwise, the role only reports closed ports.
     author: [The northbound.ovn authors (@northbound)]
@@ -12,13 +12,11 @@ argument_specs:
       ovn_firewall_refuse:
         description:
           - Which hosts to block from the database ports. The Southbound port for chassis (6642) is not affected.
-          - V(chassis) blocks the hosts in C(ovn_chassis) and C(ovn_vtep) that are in no other OVN group, unless O(ovn_firewall_clients) lists their exact
-            address.
-          - V(unlisted) also blocks all other hosts, unless they are in a group that needs the port, in O(ovn_firewall_clients) or in O(ovn_firewall_sites).
+          - V(unlisted) blocks all hosts, unless they are in a group that needs the port, in O(ovn_firewall_clients) or in O(ovn_firewall_sites).
+          - V(chassis) blocks only the known addresses of the hosts in C(ovn_chassis) and C(ovn_vtep), so a chassis can connect from another address.
           - V(nobody) removes the deny rules.
-          - With C(ovn_production), the default is V(unlisted).
         type: str
-        default: chassis
+        default: unlisted
         choices: [chassis, unlisted, nobody]
       ovn_firewall_chassis:
         description:
@@ -42,7 +40,6 @@ argument_specs:
         elements: str
         default: []
       # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
-      ovn_production: {type: bool, description: "Whether to use the production settings as defaults."}
       ovn_ipsec: {type: bool, description: "Shared variable. Whether the tunnels are encrypted."}
       ovn_manage_firewall: {type: bool, description: "Shared variable. Whether to open OVN's ports in firewalld or ufw. Defaults to V(false)."}
       ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}

@@ -25,6 +25,5 @@
     given:
       results: "{{ __ovn_firewall_other_guards.results | default([]) }}"
       tolerates_errors: "{{ __ovn_firewall_only_adds }}"
-      expects_filters: "{{ __ovn_firewall_expects_filters | default(false) }}"
     refusal: The databases could not block the chassis.
   run_once: true

@@ -20,10 +20,7 @@ __ovn_firewall_refuses: "{{ inventory_hostname in __ovn_firewall_servers and ovn
 # Other roles only add rules: they cannot see the parameters with which a play may call this role.
 __ovn_firewall_only_adds: false
 
-# For protect_databases.yml: whether the site is new or has a filter, and the admitted hosts whose addresses no play has read.
-__ovn_firewall_protects: >-
-  {{ __ovn_firewall_is_new_site | bool
-     or ansible_play_hosts | map('extract', hostvars, ['__ovn_firewall_stored', 'stat', 'exists']) | select('defined') is any }}
+# For protect_databases.yml: the admitted hosts whose addresses no play has read.
 __ovn_firewall_admitted_without_facts: >-
   {{ (__ovn_firewall_servers + groups['ovn_sb_relay'] | default([]) + groups['ovn_clients'] | default([])) | unique
      | reject('in', groups['ovn_unreachable'] | default([])) | map('extract', hostvars) | rejectattr('ansible_facts.all_ipv4_addresses', 'defined')

@@ -21,7 +21,7 @@ argument_specs:
         type: list
         elements: str
       ovn_relay_rbac:
-        description: Whether each chassis is limited to writing its own rows. Defaults to C(ovn_databases_rbac) if set, otherwise to C(ovn_relay_tls).
+        description: Whether RBAC limits what a chassis can write. Defaults to C(ovn_databases_rbac) if set, otherwise to C(ovn_relay_tls).
         type: bool
       ovn_relay_tls:
         description: Whether all connections use TLS. Defaults to C(ovn_tls) if set, otherwise to V(true).

@@ -3,7 +3,7 @@
 ovn_vtep_database: ""
 ovn_vtep_switch: ""
 
-# The Southbound, on the port where a chassis may write only its own rows
+# The Southbound, on the port where RBAC limits what a chassis can write
 ovn_vtep_sb_remotes: >-
   {{ ovn_sb_remotes | default(groups['ovn_central'] | default([]) | northbound.ovn.internal_host_addresses(hostvars, serving=true)
      | northbound.ovn.internal_remotes(6642, tls=ovn_tls | default(true) | bool)) }}

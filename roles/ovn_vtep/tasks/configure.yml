@@ -7,7 +7,6 @@
       tags: [ovn_vtep_configure]
   vars:
     __ovn_firewall_own_remotes: "{{ ovn_vtep_sb_remotes }}"
-    __ovn_firewall_expects_filters: "{{ not ansible_check_mode }}"
   when: __ovn_names_does_site_steps and 'ovn_vtep' in group_names
 
 # The Southbound accepts the rows of a chassis only from a certificate with its name.

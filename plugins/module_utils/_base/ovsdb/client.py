@@ -33,7 +33,7 @@ from ..errors import (
 )
 from . import known_servers
 from .connection import Connection, SilenceCheck, Tls
-from .remotes import Server, check_cluster, combined, parse_remotes, servers_of
+from .remotes import ADMITTING_VARIABLES, Server, check_cluster, combined, parse_remotes, servers_of
 from .resolver import Lookup
 from .schema import Schema
 
@@ -376,6 +376,9 @@ class Client:
 
     def _no_server(self, errors: list[ConnectFailed]) -> ConnectFailed:
         error = combined(self.database, errors)
+        variables = [_admitting_variable(attempt) for attempt in errors]
+        if all(variables):
+            error.remedy = f"if the server is running, add this host's address to {variables[0]}, and run deploy"
         if error.details != os.strerror(errno.ENOENT):
             return error
         if known_servers.was_reached(str(error.remote)):
@@ -469,6 +472,14 @@ def _parsed(text: str) -> Schema:
 def _permanent(error: ConnectFailed) -> ConnectFailed:
     error.transient = False
     return error
+
+
+def _admitting_variable(error: ConnectFailed) -> str:
+    """Return the variable to set if the roles' port filter, rather than a stopped server, caused an error."""
+    remote = str(error.remote)
+    if error.details != os.strerror(errno.ECONNREFUSED) or known_servers.was_reached(remote):
+        return ""
+    return ADMITTING_VARIABLES.get(remote.rpartition(":")[2], "")
 
 
 def _no_reply(server: Server, cause: TaskError) -> ConnectFailed:

@@ -14,6 +14,13 @@ from typing import Any, NamedTuple
 from ..errors import ConnectFailed, InvalidValue, NameNotResolved, TlsFailed
 from .resolver import Lookup, host_and_port, host_name_in, split_remotes
 
+# The variable that admits a host to each port of the roles' port filter.
+ADMITTING_VARIABLES = {
+    "6641": "ovn_firewall_clients",
+    "16642": "ovn_firewall_clients",
+    "6645": "ovn_firewall_sites",
+    "6646": "ovn_firewall_sites",
+}
 _REMOTE = re.compile(r"unix:/.+|(tcp|ssl):(\[[^\[\]\s]+\]|[^\[\]:\s]+)(:[0-9]{1,5})?")
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _FORMS = "use unix:/PATH, tcp:HOST:PORT or ssl:HOST:PORT, with brackets around an IPv6 address"

@@ -21,7 +21,15 @@ from .rules import merged
 TABLE = "inet northbound_ovn"
 FILE = "/etc/northbound-ovn.nft"
 _REFUSE = "reject with tcp reset"
-_RULE = re.compile(r"tcp dport \{ (.+?) \}(?: ip6? saddr \{ (.+) \})? (accept|reject)")
+_SPARE = 'accept comment "connected"'
+_RULE = re.compile(rf"tcp dport \{{ (.+?) \}}(?: ip6? saddr \{{ (.+) \}})? ({_SPARE}|accept|reject)")
+
+
+class Peer(NamedTuple):
+    """A host that is connected to a port of this host."""
+
+    port: int
+    address: str
 
 
 class Guard(NamedTuple):
@@ -30,6 +38,27 @@ class Guard(NamedTuple):
     admitted: dict[int, set[str]]  # addresses and networks, by port
     refused: set[str]  # at all these ports
     closed: set[int]  # the ports that refuse everybody who is not admitted
+    spared: frozenset[Peer] = frozenset()  # unlisted clients that were connected when their port closed
+
+    @property
+    def setting(self) -> str:
+        """The value of `ovn_firewall_refuse` that these rules enforce."""
+        if not self.admitted:
+            return "nobody"
+        return "unlisted" if self.closed.issuperset(self.admitted) else "chassis"
+
+    def lists(self, peer: Peer) -> bool:
+        """Whether a rule other than those for spared clients admits a peer."""
+        admitted = self.admitted.get(peer.port, set())
+        if peer.address in admitted:
+            return True
+        return not _contains(self.refused, peer.address) and _contains(admitted, peer.address)
+
+    def refuses(self, peer: Peer) -> bool:
+        """Whether a peer's port refuses it, unless it is spared."""
+        if peer.port not in self.admitted or self.lists(peer):
+            return False
+        return peer.port in self.closed or _contains(self.refused, peer.address)
 
 
 def wanted(ports: Iterable[Mapping[str, Any]], refused: Iterable[str]) -> Guard:
@@ -58,7 +87,7 @@ def extended(before: Guard, after: Guard) -> Guard:
         port: after.admitted.get(port, set()) | (before.admitted.get(port, set()) - after.refused)
         for port in {*before.admitted, *after.admitted}
     }
-    return Guard(admitted, before.refused | after.refused, before.closed | after.closed)
+    return Guard(admitted, before.refused | after.refused, before.closed | after.closed, before.spared)
 
 
 def with_admitted(before: Guard, after: Guard) -> Guard:
@@ -67,6 +96,19 @@ def with_admitted(before: Guard, after: Guard) -> Guard:
     for port, sources in before.admitted.items():
         both.admitted[port].update(sources)
     return both
+
+
+def with_spared(before: Guard, after: Guard, connected: Iterable[Peer], elsewhere: Iterable[Peer]) -> Guard:
+    """The new rules, with an exception for each client that has relied on an open port.
+
+    :param elsewhere: the clients that other servers spare. They come to this one if their server fails.
+    """
+    spared = {*after.spared, *elsewhere}
+    for peer in connected:
+        was_tolerated = not before.lists(peer) and not before.refuses(peer)
+        if was_tolerated or peer in before.spared:
+            spared.add(peer)
+    return after._replace(spared=frozenset(filter(after.refuses, spared)))
 
 
 def needlessly_admitted(before: Guard, after: Guard) -> set[str]:
@@ -161,6 +203,7 @@ def in_force(run: Run, guard: Guard, prune: bool) -> bool:
 def _rules(guard: Guard) -> Iterator[str]:
     for port, sources in sorted(guard.admitted.items()):
         yield from _each([port], {source for source in sources if "/" not in source}, "accept")
+        yield from _each([port], {peer.address for peer in guard.spared if peer.port == port}, _SPARE)
     yield from _each(guard.admitted, guard.refused, _REFUSE)
     for port in sorted(guard.closed):
         yield from _each([port], {source for source in guard.admitted[port] if "/" in source}, "accept")
@@ -185,44 +228,36 @@ def _list(ports: Iterable[int]) -> str:
 def parse(text: str) -> Guard:
     """The rules of a file that `render` has written."""
     guard = Guard({}, set(), set())
+    spared: set[Peer] = set()
     for ports, sources, verdict in _RULE.findall(text):
         numbers = {int(port) for port in ports.split(", ")}
         for number in numbers:
             guard.admitted.setdefault(number, set())
-        if verdict == "accept":
+        if verdict == _SPARE:
+            spared.update(Peer(int(ports), address) for address in sources.split(", "))
+        elif verdict == "accept":
             for number in numbers:
                 guard.admitted[number].update(sources.split(", "))
         elif sources:
             guard.refused.update(sources.split(", "))
         else:
             guard.closed.update(numbers)
-    return guard
+    return guard._replace(spared=frozenset(spared))
 
 
-def peers(run: Run, program: str = "ss") -> dict[int, set[str]]:
-    """The hosts that are connected to each TCP port of this host."""
-    connected: dict[int, set[str]] = {}
+def peers(run: Run, program: str = "ss") -> set[Peer]:
+    """The other hosts that are connected to TCP ports of this host."""
+    ends = []
     for line in run([program, "--no-header", "--numeric", "--tcp", "state", "established"])[1].splitlines():
         local_end, remote_end = line.split()[2:4]
-        local, _colon, port = local_end.rpartition(":")
-        peer = remote_end.rpartition(":")[0]
-        if peer != local:
-            connected.setdefault(int(port), set()).add(re.sub(r"\[|\]|%.*|::ffff:(?=.*\.)", "", peer))
-    return connected
+        ends.append((_end(local_end), _end(remote_end)))
+    own = {local.address for local, _remote in ends}
+    return {Peer(local.port, remote.address) for local, remote in ends if remote.address not in own}
 
 
-def strangers(guard: Guard, port: int, connected: Iterable[str]) -> tuple[list[str], list[str]]:
-    """The connected hosts that a port refuses: those that the rules list, and those that they only do not admit."""
-    listed = []
-    others = []
-    for peer in sorted(connected):
-        if peer in guard.admitted[port]:
-            continue
-        if _contains(guard.refused, peer):
-            listed.append(peer)
-        elif port in guard.closed and not _contains(guard.admitted[port], peer):
-            others.append(peer)
-    return listed, others
+def _end(text: str) -> Peer:
+    address, _colon, port = text.rpartition(":")
+    return Peer(int(port), re.sub(r"\[|\]|%.*|::ffff:(?=.*\.)", "", address))
 
 
 def _contains(sources: set[str], peer: str) -> bool:

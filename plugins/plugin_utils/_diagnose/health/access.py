@@ -13,17 +13,16 @@ from .site import CheckedSite
 
 
 def check_port_filters(report: HealthReport, site: CheckedSite) -> None:
-    """Warn about database hosts that have never had the port filter."""
+    """Report database hosts whose stored port filter admits more hosts than their settings do."""
     inventory = site.inventory
     for host, state in site.hosts.ok.items():
         if host not in (*inventory.central, *inventory.interconnect) or host in site.reinstalled_hosts:
             continue
-        if state.lacks_filter and inventory.variables[host].get("ovn_firewall_refuse") != "nobody":
-            text = "the database ports have no filter, so any chassis can write the whole Southbound."
-            remedy = (
-                "Add chassis that need these ports to the ovn_clients group, and run the ovn_firewall role or deploy."
-            )
-            report.warning(
+        wanted = inventory.variables[host].get("ovn_firewall_refuse", "unlisted")
+        if state.filter_refuses not in ("unlisted", wanted) and wanted != "nobody":
+            text = "unlisted hosts reach the unrestricted database ports, so a chassis can write the whole Southbound."
+            remedy = "Run deploy, or your playbook with the roles, while all central hosts and clients are reachable."
+            report.problem(
                 "database_ports_unfiltered", About.FIREWALLS, text, host, remedy=remedy, commands=[playbook("deploy")]
             )
 

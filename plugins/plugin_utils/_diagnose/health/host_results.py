@@ -64,7 +64,7 @@ class DaemonInfo(NamedTuple):
     daemons: dict[str, DaemonState]
     waiting: list[WaitingSettings]
     unguarded: bool
-    lacks_filter: bool
+    filter_refuses: str
     system_id: Optional[str]
     encap_ips: Sequence[str]
     clock: Optional[float]
@@ -80,7 +80,7 @@ class DaemonInfo(NamedTuple):
             daemons={name: DaemonState.parse(daemon) for name, daemon in result["daemons"].items()},
             waiting=waiting,
             unguarded=result["unguarded"],
-            lacks_filter=not result["has_filter"],
+            filter_refuses=result["filter_refuses"],
             system_id=result["system_id"],
             encap_ips=result["encap_ips"],
             clock=result["clock"],

@@ -110,9 +110,9 @@ class Host:
     def _is_serving(self) -> bool:
         return run(*self.enter, "ss", "--no-header", "--listening", "--tcp").count("LISTEN") == 3
 
-    def guard(self, check: bool = False, **options: Any) -> dict[str, Any]:
+    def guard(self, check: bool = False, fails: str = "", **options: Any) -> dict[str, Any]:
         """Run internal_port_guard."""
-        return self._run("internal_port_guard", {"args": options, "check": check})
+        return self._run("internal_port_guard", {"args": options, "check": check, "fails": fails})
 
     def deploy(self, directory: Path, *arguments: str, **groups: dict[str, Any]) -> str:
         """Run the play of deploy that concerns hosts outside the run, with a directory of its own as /etc; return its
@@ -250,17 +250,21 @@ def test_who_reaches_a_port(host: Host) -> None:
     assert host.open(6641) == set(SOURCES), "check mode changes nothing"
     assert not host.file.exists()
 
-    # A stranger is connected to a port that would close: it may be a member with an unknown address.
+    # Connected hosts have relied on the open ports. Only they keep their access, and only to these ports.
     done = host.guard(**options)
     assert done["diff"] == planned["diff"]
     assert done["added"] == sorted([CHASSIS, CHASSIS6, CLIENT])
-    assert done["refused"] == [f"{CHASSIS} at 6641"]
-    assert done["spared"] == [f"{STRANGER} at 6643"]
-    assert [_still_replies(client) for client in (member, chassis, stranger)] == [True, False, True]
+    assert done["spared"] == [{"port": 6641, "address": CHASSIS}, {"port": 6643, "address": STRANGER}]
+    assert all(_still_replies(client) for client in (member, chassis, stranger))
+    assert host.open(6641) == {MEMBER, CLIENT, STRANGER, CHASSIS}
     assert host.open(6643) == {MEMBER, STRANGER}
+    assert not host.guard(prune=True, **options)["changed"]
+    assert not host.unguarded()
 
     stranger.communicate()
-    assert host.guard(**options)["spared"] == []
+    chassis.communicate()
+    assert not host.guard(**options)["changed"], "a run that does not know all hosts removes no rule"
+    assert host.guard(prune=True, **options)["spared"] == []
     assert host.open(6641) == {MEMBER, CLIENT, STRANGER}
     assert host.open(6642) == set(SOURCES)
     assert host.open(6643) == {MEMBER}
@@ -287,6 +291,26 @@ def test_who_reaches_a_port(host: Host) -> None:
     assert not host.unguarded()
     assert "northbound" not in run(*host.enter, "nft", "list", "ruleset")
     assert not host.file.exists()
+
+
+@pytest.mark.slow
+def test_who_is_spared_when_a_port_closes(host: Host) -> None:
+    """A client of another server is. A removed client, a removed chassis and a host that came later are not."""
+    host.guard(ports=[{"port": 6641, "admitted": [CLIENT]}], refused=[CHASSIS])
+    removed_client = host.connect(CLIENT, 6641)
+    assert _still_replies(removed_client)
+
+    closed = {"ports": [{"port": 6641, "others": False}], "prune": True}
+    result = host.guard(spared=[{"port": 6641, "address": MEMBER}], **closed)
+    assert result["refused"] == [f"{CLIENT} at 6641"]
+    assert not _still_replies(removed_client)
+    assert host.open(6641) == {MEMBER}
+
+    run(*host.enter, "nft", "flush", "ruleset")
+    intruder = host.connect(STRANGER, 6641)
+    assert _still_replies(intruder)
+    assert host.guard(**closed)["spared"] == []
+    assert not _still_replies(intruder)
 
 
 @pytest.mark.slow
@@ -337,11 +361,10 @@ def test_changes_by_other_programs(host: Host) -> None:
 
 
 def test_host_without_the_right(host: Host) -> None:
-    """The module says why it cannot refuse a host, and does not fail."""
+    """A filter that cannot be installed fails the task."""
     host.enter += ["setpriv", "--bounding-set", "-net_admin", "--inh-caps", "-net_admin"]
-    found = host.guard(ports=[{"port": 6641}], refused=[CHASSIS])
-    assert not found["changed"]
-    assert "Operation not permitted" in found["unsupported"]
+    found = host.guard(fails="Operation not permitted", ports=[{"port": 6641}], refused=[CHASSIS])
+    assert "ovn_firewall_refuse: nobody" in found["msg"]
 
 
 @pytest.mark.nightly
@@ -368,7 +391,7 @@ def test_chassis_that_a_run_with_limit_adds(host: Host, directory: Path) -> None
     (directory / "ssh").chmod(0o755)
     unreachable = {"c2": {"ansible_connection": "ssh", "ansible_ssh_executable": str(directory / "ssh")}}
     output = host.deploy(directory, "--limit=h1,h2", ovn_central=central | unreachable, ovn_chassis=old | new)
-    assert output.count("c2: may not refuse the chassis of this run at its databases: it is unreachable.") == 1
+    assert output.count("c2: its database port filter lacks the hosts of this run: it is unreachable.") == 1
     assert "h2" not in host.deploy(directory, ovn_central=central, ovn_chassis=old | new), (
         "a run without --limit includes all hosts"
     )

@@ -367,6 +367,16 @@ def test_connection_refused(refusing: list[str]) -> None:
     with pytest.raises(errors.ConnectFailed, match="refused") as caught:
         client(remote).select(NAMES)
     assert caught.value.remote == remote
+    assert not caught.value.remedy
+
+
+@pytest.mark.parametrize(("port", "variable"), [(16642, "ovn_firewall_clients"), (6645, "ovn_firewall_sites")])
+def test_refusal_at_a_filtered_port_names_the_variable(port: int, variable: str) -> None:
+    with socket.socket() as bound:
+        bound.bind(("127.0.0.1", port))
+        with pytest.raises(errors.ConnectFailed) as caught:
+            client(f"tcp:127.0.0.1:{port}").select(NAMES)
+    assert variable in caught.value.message
 
 
 def test_one_of_two_servers_is_running(refusing: list[str]) -> None:

@@ -14,16 +14,17 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.re
 )
 
 SKIPPED = {"changed": False, "skipped": True}
+LISTED = {"clients": ["192.0.2.0/28"], "sites": []}
 
 
-def notes(check_mode: bool = False, unknown: tuple[str, ...] = (), **results: dict[str, Any]) -> str:
-    reported = {name: {"c1": results.get(name, SKIPPED)} for name in ("firewalls", "guards", "packages")}
-    return "\n".join(firewall_report(["c1"], unknown=unknown, check_mode=check_mode, **reported)["notes"])
+def notes(unknown: tuple[str, ...] = (), **results: dict[str, Any]) -> str:
+    reported = {name: {"c1": results.get(name, SKIPPED)} for name in ("firewalls", "guards")}
+    return "\n".join(firewall_report(["c1"], unknown=unknown, listed=LISTED, **reported)["notes"])
 
 
 def test_skipped_steps_have_no_notes() -> None:
     assert not notes()
-    assert not notes(firewalls={}, guards={}, packages={})
+    assert not notes(firewalls={}, guards={})
 
 
 def test_closed_ports() -> None:
@@ -36,18 +37,16 @@ def test_closed_ports() -> None:
 def test_changed_guard() -> None:
     guard = {"changed": True, "ports": [6641, 6643], "closed": [6643], "added": ["192.0.2.1"], "removed": ["192.0.2.2"]}
     assert notes(guards={**guard, "refused": ["192.0.2.1 at 6641"]}).startswith(
-        "c1 refuses chassis at the ports 6641, 6643, and at 6643 everybody who is not listed. New addresses: "
-        "192.0.2.1. No longer refused: 192.0.2.2. This ends the connections of 192.0.2.1 at 6641. If one"
+        "c1 admits only listed hosts to the ports 6643. c1 refuses only the chassis at the ports 6641. New addresses: "
+        "192.0.2.1. No longer refused: 192.0.2.2. This ends the connections of 192.0.2.1 at 6641. If another"
     )
     assert not notes(guards={**guard, "ports": []})
 
 
-def test_ports_that_stay_open() -> None:
-    assert "still open to everybody for 192.0.2.9 at 6643" in notes(guards={"spared": ["192.0.2.9 at 6643"]})
-    guard = {"unsupported": "nft is not installed"}
-    assert "Any chassis can write" in notes(guards=guard, packages={"changed": True})
-    assert "Any chassis can write" in notes(guards=guard, check_mode=True)
-    assert not notes(guards=guard, packages={"changed": True}, check_mode=True)
+def test_connected_clients_are_named_with_the_line_to_add() -> None:
+    spared = [{"port": 6641, "address": "192.0.2.99"}, {"port": 16642, "address": "192.0.2.99"}]
+    [warning] = firewall_report(["c1", "c2"], {"c1": {"spared": spared}, "c2": {"spared": spared}}, LISTED)["warnings"]
+    assert warning.text.endswith('ovn_firewall_clients: ["192.0.2.0/28", "192.0.2.99"]')
 
 
 def test_rules_of_a_host() -> None:
@@ -58,25 +57,16 @@ def test_rules_of_a_host() -> None:
 
 
 def test_access_that_the_other_roles_leave() -> None:
-    [unfiltered] = firewall_report([], {}, {}, False, unfiltered=["c1", "c2"])["warnings"]
-    assert "the database ports of c1, c2 have no filter" in unfiltered.text
-    [kept] = firewall_report(["c1"], {"c1": {"kept": ["192.0.2.1"]}}, {"c1": SKIPPED}, False)["warnings"]
+    [kept] = firewall_report(["c1"], {"c1": {"kept": ["192.0.2.1"]}}, LISTED)["warnings"]
     assert kept.text.startswith("c1: still admits 192.0.2.1")
 
 
 def test_hosts_that_could_not_block_a_chassis() -> None:
     results = [
-        {"item": "c1", "unsupported": ""},
+        {"item": "c1", "changed": True},
         {"item": "c2", "unreachable": True},
         {"item": "c3", "failed": True, "msg": "Missing sudo password"},
     ]
     tolerant = filter_extension_report(results, tolerates_errors=True)
     assert ([warning.object for warning in tolerant["warnings"]], tolerant["refusals"]) == (["c2", "c3"], [])
     assert filter_extension_report(results, tolerates_errors=False)["refusals"] == ["c3: Missing sudo password"]
-
-
-def test_new_chassis_of_a_site_without_a_filter() -> None:
-    results = [{"item": "c1", "had_rules": False}, {"item": "c2", "had_rules": True}, {"item": "c3", "skipped": True}]
-    [warning] = filter_extension_report(results, tolerates_errors=True, expects_filters=True)["warnings"]
-    assert "the database ports of c1 have no filter" in warning.text
-    assert filter_extension_report(results, tolerates_errors=True)["warnings"] == []

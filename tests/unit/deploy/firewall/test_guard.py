@@ -12,11 +12,11 @@ import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.firewall.guard import (
     Guard,
+    Peer,
     extended,
     parse,
     peers,
     render,
-    strangers,
     wanted,
 )
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.guard import guarded_ports
@@ -78,7 +78,7 @@ def _reach(guard: Guard, port: int) -> set[str]:
     return {
         host
         for host, addresses in hosts.items()
-        if not any(any(strangers(guard, port, [address])) for address in addresses)
+        if not any(guard.refuses(Peer(port, address)) for address in addresses)
     }
 
 
@@ -147,7 +147,7 @@ def test_addresses_that_roles_add_are_refused_at_once() -> None:
 
 def test_listed_address_of_a_chassis() -> None:
     central, _interconnect, _complete = _guard(_hostvars())
-    assert [strangers(central, 6641, [address]) for address in ADDRESSES["h2"]] == [(["192.0.2.12"], []), ([], [])]
+    assert [central.refuses(Peer(6641, address)) for address in ADDRESSES["h2"]] == [True, False]
 
 
 def test_chassis_that_is_a_client() -> None:
@@ -170,15 +170,15 @@ def test_unknown_addresses_close_nothing() -> None:
     assert parse(render(extended(Guard({}, set(), set()), partial))).closed == set()
     both = extended(complete, partial)
     assert both.closed == complete.closed
-    assert not any(any(strangers(both, 6643, [address])) for address in ("192.0.2.1", "192.0.2.2", "192.0.2.102"))
-    assert strangers(both, 6641, ADDRESSES["h1"]) == (ADDRESSES["h1"], [])
+    assert not any(both.refuses(Peer(6643, address)) for address in ("192.0.2.1", "192.0.2.2", "192.0.2.102"))
+    assert all(both.refuses(Peer(6641, address)) for address in ADDRESSES["h1"])
 
 
 def test_newest_rule_of_a_host_counts() -> None:
     """A chassis becomes a client, and a client becomes a chassis."""
     before = Guard({6641: {"192.0.2.8"}}, {"192.0.2.9"}, set())
     after = extended(before, Guard({6641: {"192.0.2.9"}}, {"192.0.2.8"}, set()))
-    assert strangers(after, 6641, ["192.0.2.8", "192.0.2.9"]) == (["192.0.2.8"], [])
+    assert [after.refuses(Peer(6641, address)) for address in ("192.0.2.8", "192.0.2.9")] == [True, False]
 
 
 def test_file_contains_the_rules() -> None:
@@ -198,7 +198,7 @@ def test_connected_hosts() -> None:
 0 0 192.0.2.1:6643 192.0.2.1:40004
 """
     found = peers(lambda _command: (0, output, ""))
-    assert found == {6641: {"192.0.2.11", "2001:db8::12"}, 6643: {"192.0.2.2"}, 22: {"fe80::2"}}
+    assert found == {(6641, "192.0.2.11"), (6641, "2001:db8::12"), (6643, "192.0.2.2"), (22, "fe80::2")}
 
 
 @pytest.mark.parametrize(

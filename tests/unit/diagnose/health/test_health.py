@@ -88,7 +88,7 @@ def daemons(host: str) -> Row:
             "ovs-vswitchd": {**running, "release": "3.5.0", "status": None},
         }
     identity = {"system_id": host if host.startswith("h") else None, "encap_ips": [f"ip-{host}"]}
-    port_guard = {"has_filter": True, "unguarded": False}
+    port_guard = {"filter_refuses": "unlisted", "unguarded": False}
     return {"daemons": all_of, "waiting": {}, **port_guard, **identity, "clock": 0.3, "disk_free": 80}
 
 
@@ -244,10 +244,10 @@ def test_chassis_whose_certificate_opens_the_northbound() -> None:
 
 def test_no_filter_is_intended() -> None:
     hosts = site()
-    put(hosts, "c1.daemons.has_filter", False)
+    put(hosts, "c1.daemons.filter_refuses", "nobody")
     hostvars = as_hostvars(hosts)
     hostvars["c1"]["ovn_firewall_refuse"] = "nobody"
-    assert health(hostvars, CENTRAL, CHASSIS)["warnings"] == []
+    assert health(hostvars, CENTRAL, CHASSIS)["problems"] == []
 
 
 def test_address_conflicts_are_warnings() -> None:
@@ -517,7 +517,8 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
             "problem",
             "c1: the rules that keep chassis away from the databases were deleted",
         ),
-        ("c1.daemons.has_filter", False, "warning", "c1: the database ports have no filter"),
+        ("c1.daemons.filter_refuses", "nobody", "problem", "c1: unlisted hosts reach the unrestricted"),
+        ("c1.daemons.filter_refuses", "chassis", "problem", "c1: unlisted hosts reach the unrestricted"),
         (
             "c1.daemons.waiting",
             {"ovn-northd": {"running": ["A=1"], "configured": ["A=2"]}},
