@@ -421,15 +421,9 @@
 - title: Health warnings
   note: "`health` also reports codes from the lists above. Some findings are problems if they affect traffic or pass a threshold."
   codes:
-    addresses_not_checked:
-      level: inform
-      meaning: The search for address conflicts has failed.
     backend_never_started:
       level: inform
       meaning: A load balancer sends connections to a backend that has never started.
-    backup_missing:
-      level: inform
-      meaning: No host has a recent backup of a database.
     bgp_routes_not_announced:
       level: inform
       meaning: BIRD does not announce a router or a prefix.
@@ -439,27 +433,21 @@
     ca_expires:
       level: inform
       meaning: The CA expires soon.
-    ca_missing:
-      level: inform
-      meaning: No responding host has the CA.
     certificate_expires:
       level: inform
       meaning: A host's certificate expires soon.
     changes_stalled:
       level: inform
-      meaning: A test change has not reached the Southbound.
+      meaning: A test change has not reached the Southbound in time.
     chassis_drained:
       level: inform
       meaning: A chassis is drained.
     chassis_hostname_shared:
       level: inform
       meaning: Several chassis have the same hostname.
-    chassis_name_differs:
-      level: inform
-      meaning: A chassis has another name than its host has in the inventory.
     chassis_not_in_inventory:
       level: inform
-      meaning: A chassis is not in the inventory.
+      meaning: A chassis is not in the inventory, or has another name there.
     chassis_private_stale:
       level: inform
       meaning: A stale row makes ovn-northd wait for a chassis.
@@ -471,7 +459,7 @@
       meaning: A daemon runs with an old release or old settings.
     disk_space_low:
       level: inform
-      meaning: The disk with the databases is almost full.
+      meaning: A disk is full, or the disk with the databases is almost full.
     election_timer_differs:
       level: inform
       meaning: A cluster does not have the wanted election timer.
@@ -484,21 +472,12 @@
     flow_drops_packets:
       level: inform
       meaning: A flow on a provider bridge has dropped packets.
-    forwarded_port_taken:
-      level: inform
-      meaning: The host itself uses a port that it forwards to OVN.
     gateway_without_standby:
       level: inform
       meaning: A router has one gateway chassis, although it could have more.
-    ingress_filter_unknown:
-      level: inform
-      meaning: It is unknown whether an interface has its ingress filter.
     interface_down:
       level: inform
       meaning: An interface is down.
-    interface_without_link:
-      level: inform
-      meaning: A member of a bond or another uplink interface has no link.
     kubernetes_objects_refused:
       level: inform
       meaning: ovn-kubernetes has refused objects.
@@ -529,9 +508,6 @@
     no_link:
       level: inform
       meaning: An interface or uplink has no link.
-    northd_slow:
-      level: inform
-      meaning: ovn-northd has not applied a change in time.
     offload_prevented:
       level: inform
       meaning: A routing policy can prevent hardware offload.
@@ -541,9 +517,6 @@
     pacemaker_node_unavailable:
       level: inform
       meaning: Pacemaker does not move the databases to a host.
-    pacemaker_without_fencing:
-      level: inform
-      meaning: Pacemaker has no fencing.
     port_blocked:
       level: inform
       meaning: An OpenFlow port is set not to forward.
@@ -590,18 +563,30 @@
       level: inform
       meaning: Workloads have a larger MTU than a host's tunnels carry.
       repeat: true
-    uplink_service_stopped:
-      level: inform
-      meaning: The ovn-uplinks service is not running.
-    uplink_unknown:
-      level: inform
-      meaning: The state of an uplink is unknown.
-    workload_mtu_too_large:
-      level: inform
-      meaning: Interfaces of workloads have a larger MTU than the tunnels carry.
     wrong_vlan:
       level: inform
       meaning: A next hop responds in another VLAN.
+- title: Health problems that you can accept
+  note: These findings make `health` fail, unless you accept them.
+  codes:
+    backup_missing:
+      level: stop
+      meaning: No host has a recent backup of a database.
+    ca_missing:
+      level: stop
+      meaning: No central host has the CA.
+    databases_without_tls:
+      level: stop
+      meaning: A database server accepts plain TCP from the network.
+    forwarded_port_taken:
+      level: stop
+      meaning: The host itself uses a port that it forwards to OVN.
+    pacemaker_without_fencing:
+      level: stop
+      meaning: Pacemaker has neither fencing nor a third vote.
+    port_missing:
+      level: stop
+      meaning: The logical port of a running workload does not exist.
 - title: Health problems
   acceptable: false
   codes:
@@ -611,9 +596,6 @@
     bgp_session_down:
       level: error
       meaning: A BGP session is down.
-    bridge_empty:
-      level: error
-      meaning: A provider bridge has no interface.
     certificate_invalid:
       level: error
       meaning: A host's certificate cannot be used.
@@ -628,7 +610,7 @@
       meaning: A chassis has not installed the current configuration.
     chassis_not_registered:
       level: error
-      meaning: A chassis is missing from the Southbound.
+      meaning: A chassis is missing from the Southbound, or is registered with other settings.
     cluster_differs_from_inventory:
       level: error
       meaning: A cluster has another number of servers than the inventory.
@@ -641,9 +623,6 @@
     conntrack_full:
       level: error
       meaning: The connection tracking table is full.
-    controller_off:
-      level: error
-      meaning: ovn-controller is not running or not registered.
     daemon_disconnected:
       level: error
       meaning: A daemon is not connected to its database or server.
@@ -652,7 +631,7 @@
       meaning: A daemon is not running or does not respond.
     daemon_paused:
       level: error
-      meaning: A daemon is paused.
+      meaning: A daemon is paused, or waits for its flows to be restored.
     database_file_missing:
       level: error
       meaning: The file of a running database server is missing.
@@ -662,9 +641,6 @@
     database_ports_unfiltered:
       level: error
       meaning: Unlisted hosts reach the unrestricted database ports.
-    disk_full:
-      level: error
-      meaning: A disk is full.
     evpn_broadcasts_lost:
       level: error
       meaning: Broadcasts do not reach some hosts of a VNI.
@@ -694,7 +670,7 @@
       meaning: A bridge is missing.
     no_flows:
       level: error
-      meaning: The integration bridge has no flows.
+      meaning: The integration bridge or a provider bridge has no flows.
     no_quorum:
       level: error
       meaning: A database has no quorum.
@@ -707,18 +683,9 @@
     northd_rejects_rows:
       level: error
       meaning: ovn-northd cannot apply the Northbound.
-    ovsdb_off:
-      level: error
-      meaning: The database of Open vSwitch is not running.
-    relay_down:
-      level: error
-      meaning: A relay does not serve.
     relay_outdated:
       level: error
       meaning: A relay has old data.
-    routing_daemon_down:
-      level: error
-      meaning: BIRD or FRR does not respond.
     server_cannot_write:
       level: error
       meaning: A database server cannot write.
@@ -752,9 +719,9 @@
     uplink_down:
       level: error
       meaning: An uplink is down.
-    vswitchd_off:
+    uplink_service_stopped:
       level: error
-      meaning: ovs-vswitchd is not running or does not respond.
+      meaning: The ovn-uplinks service is not running.
     vtep_not_registered:
       level: error
       meaning: A hardware VTEP switch is missing from the Southbound.

@@ -122,8 +122,15 @@ lab:
       - name: mtu
         host: h2
         cause: ovs-vsctl add-port br-int big0 -- set Interface big0 type=internal external_ids:iface-id=big mtu_request=1500 && ip link set dev big0 up
+        port: big
         says: ["warning  h2: interfaces of workloads have an MTU above 1442, .* Set the MTU of the workloads to 1442"]
         repair: ovs-vsctl del-port br-int big0
+
+      - name: workload without a port
+        host: h2
+        cause: ovs-vsctl add-port br-int lost0 -- set Interface lost0 type=internal external_ids:iface-id=lost mtu_request=1400 && ip link set dev lost0 up
+        says: ["PROBLEM  lost: the Northbound has no such port, so its running workload on h2 has no network"]
+        repair: ovs-vsctl del-port br-int lost0
 
       - name: rejected change
         host: c1

@@ -181,11 +181,15 @@ def survives_a_reboot(site):
     eventually(lambda: incus_writes(site))
 
 
-def try_before_adopting(site):
+def try_before_adopting(site, tls):
     answer = site.playbook("take_over")
     (site.directory / "answer").write_text(answer)
     site.follow(answer)
-    site.playbook(site.printed("health"))
+    if tls:
+        site.playbook(site.printed("health"))
+    else:
+        answer = site.playbook(site.printed("health"), 2)
+        assert re.findall(r"PROBLEM .*\[(\w+)\]", answer) == ["databases_without_tls"]
     assert "unknown" not in site.playbook(f"overview {TRIAL}")
     site.playbook(f"explain {TRIAL} -e 'ovn_explain_from=peer ovn_explain_to=10.20.0.2 ovn_explain_fail=true'")
     site.playbook(f"backup {TRIAL}")
@@ -206,7 +210,7 @@ def test_tls_layout_as_of_incus_deploy(site):
 
 
 def test_tls_trial(site):
-    try_before_adopting(site)
+    try_before_adopting(site, tls=True)
 
 
 def test_tls_is_not_lost_by_mistake(site):
@@ -247,7 +251,7 @@ def test_tcp_layout_as_in_the_guide_of_incus(site):
 
 
 def test_tcp_trial(site):
-    try_before_adopting(site)
+    try_before_adopting(site, tls=False)
 
 
 def test_tcp_adoption(site):

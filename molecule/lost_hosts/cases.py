@@ -158,7 +158,7 @@ def test_first_central_host_is_lost_with_the_only_ca(site):
     site.playbook("add_member -e ovn_host=c2,c3")
     assert not site.works("c2", PROOFS["ca"])
     site.reinstall("c1")
-    assert "No responding host has the CA" in site.playbook("health", status=2)
+    assert "No central host has the CA" in site.playbook("health", status=2)
 
     answer = site.playbook("replace_member -e ovn_host=c1", status=2)
     assert "Nothing was changed." in answer

@@ -38,7 +38,7 @@
   ansible.builtin.include_tasks: ../../faults/tasks/report.yml
   vars:
     lab_says:
-      - "warning  Pacemaker has no fencing"
+      - "1 accepted warning: pacemaker_without_fencing"
       - "PROBLEM  h2: Pacemaker is not running"
       - "PROBLEM  h2: the server of OVN_Northbound and OVN_Southbound does not respond"
 
@@ -53,4 +53,4 @@
 
 - name: Check that the report has no other findings
   ansible.builtin.include_tasks: ../../faults/tasks/report.yml
-  vars: {lab_says: ["warning  Pacemaker has no fencing"]}
+  vars: {lab_says: ["1 accepted warning: pacemaker_without_fencing"]}

@@ -75,7 +75,7 @@
     h2: ovn-appctl -t ovn-controller connection-status | grep 'not connected'
   repair:
     h2: nft delete table inet lab
-  cause: controller_off
+  cause: daemon_disconnected
   chassis: h2
 
 - name: F09 ACL with a misspelt address set
@@ -207,7 +207,7 @@
     h2: ovn-appctl -t ovn-controller connection-status | grep -x connected
   repair:
     h2: systemctl stop ovn-controller && ovs-vsctl set Open_vSwitch . external_ids:system-id=h2 && systemctl start ovn-controller
-  cause: controller_off
+  cause: chassis_not_registered
   chassis: h2
   says: [system-id=h2]
   never: [remove_chassis]
@@ -306,7 +306,7 @@
   traffic: flows
   repair:
     h3: systemctl start ovn-controller
-  fault: controller_off
+  fault: daemon_down
   chassis: h3
   verdict: network_delivers
   commands: [explain]

@@ -350,7 +350,7 @@
       ovs-vsctl add-port br-int veth-db-1 -- set Interface veth-db-1 external_ids:iface-id=db-1
   repair:
     h2: ovs-vsctl set Open_vSwitch . external_ids:ovn-remote="$(cat /run/remote)"
-  cause: controller_off
+  cause: daemon_disconnected
   chassis: h2
 
 - name: rule that drops the replies
@@ -393,7 +393,7 @@
     h2: ovs-vsctl set Open_vSwitch . external_ids:system-id=h1
   repair:
     h2: ovs-vsctl set Open_vSwitch . external_ids:system-id=h2
-  cause: controller_off
+  cause: chassis_not_registered
   chassis: h2
   never: [back and forth]
 

@@ -44,7 +44,7 @@
     h2: kill -STOP $(cat /run/openvswitch/ovs-vswitchd.pid)
   repair:
     h2: kill -CONT $(cat /run/openvswitch/ovs-vswitchd.pid)
-  cause: vswitchd_off
+  cause: daemon_down
   chassis: h2
   health: [h2, ovs-vswitchd, CONT]
 
@@ -218,7 +218,7 @@
     h2: ovn-appctl -t ovn-controller connection-status | grep 'not connected'
   repair:
     h2: cp -p /run/cert.pem /run/key.pem /etc/ovn/tls && systemctl restart ovn-controller
-  fault: controller_off
+  fault: daemon_disconnected
   chassis: h2
   health: [h2, certificate]
 
@@ -323,7 +323,7 @@
     h2: systemctl stop ovs-vswitchd
   repair:
     h2: systemctl start ovs-vswitchd openvswitch-switch ovn-controller && reset-workload
-  cause: vswitchd_off
+  cause: daemon_down
   chassis: h2
   health: [h2, ovs-vswitchd]
   after_commands:

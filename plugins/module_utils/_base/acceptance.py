@@ -121,7 +121,7 @@ def _read_entry(entry: Any, option: str) -> Accepted:
 
 
 def _unknown_code(code: str, option: str) -> Diagnostic:
-    remedy = "remove it; errors, problems and interruptions cannot be accepted"
+    remedy = "remove it; errors and interruptions cannot be accepted"
     if similar := difflib.get_close_matches(code.lower(), _ACCEPTABLE, 1, 0.8):
         remedy = f"did you mean {similar[0]}?"
     message = f"{code!r:.80} is not the code of a warning that you can accept"

@@ -30,10 +30,11 @@ class Trait(Flag):
     BETWEEN_NETWORKS = auto()  # no link carries the packet, so the other network's rows are not meant for it
     OF_A_PORT = auto()  # the state or the settings of a logical port stop the packet
     NOT_UP_TO_THE_HOST = auto()  # depends on cables, other hosts or traffic, so it stops no deployment or upgrade
+    NOT_CHECKED = auto()  # a check has failed, so `health` reports it as unknown, without its code
 
 
 class Code(Enum):
-    """The kind of a fault. Its value is part of results, and never changes; docs/reference/explain.md lists them."""
+    """The kind of a fault. Its value is part of results; docs/reference/explain.md lists them."""
 
     traits: Trait
 
@@ -107,9 +108,10 @@ class Code(Enum):
 
     # The daemons of a chassis
     HOST_FAILED = "host_failed"
-    VSWITCHD_OFF = "vswitchd_off"
-    OVSDB_OFF = "ovsdb_off"
-    CONTROLLER_OFF = "controller_off"
+    DAEMON_DOWN = "daemon_down"
+    DAEMON_PAUSED = "daemon_paused"
+    DAEMON_DISCONNECTED = "daemon_disconnected"
+    CHASSIS_NOT_REGISTERED = "chassis_not_registered"
     CERTIFICATE_REFUSED = "certificate_refused"
     SOUTHBOUND_SILENT = "southbound_silent"
     NO_FLOWS = "no_flows"
@@ -122,7 +124,7 @@ class Code(Enum):
     INTERFACE_DOWN = "interface_down"
     INGRESS_FILTER_UNKNOWN = (
         "ingress_filter_unknown",
-        Trait.HARMLESS | Trait.PACKETS_CAN_PASS | Trait.NOT_UP_TO_THE_HOST,
+        Trait.HARMLESS | Trait.PACKETS_CAN_PASS | Trait.NOT_UP_TO_THE_HOST | Trait.NOT_CHECKED,
     )
     NO_INGRESS_FILTER = "no_ingress_filter", Trait.HARMLESS | Trait.PACKETS_CAN_PASS
     PORT_BLOCKED = "port_blocked", Trait.NOT_UP_TO_THE_HOST
@@ -135,10 +137,9 @@ class Code(Enum):
 
     # Physical networks
     NO_BRIDGE = "no_bridge"
-    BRIDGE_EMPTY = "bridge_empty", Trait.NOT_UP_TO_THE_HOST
     NO_UPLINK = "no_uplink"
     UPLINK_DOWN = "uplink_down"
-    UPLINK_UNKNOWN = "uplink_unknown", Trait.HARMLESS | Trait.PACKETS_CAN_PASS
+    UPLINK_UNKNOWN = "uplink_unknown", Trait.HARMLESS | Trait.PACKETS_CAN_PASS | Trait.NOT_CHECKED
     SPARE_DOWN = "spare_down", Trait.HARMLESS | Trait.PACKETS_CAN_PASS
     NO_LINK = "no_link", Trait.NOT_UP_TO_THE_HOST
     BOND_MEMBER = "bond_member"
@@ -191,6 +192,7 @@ class Fault:
     :param stops: only for the faults that a chassis finds itself.
     :param port: the logical port to which the fault is limited; likewise `network`, a physical one, and the chassis
         `peer`.
+    :param daemon: the program that is down, paused, disconnected or not registered.
     :param commands: together and in this order, they repair the fault.
     """
 
@@ -203,6 +205,7 @@ class Fault:
     port: Optional[str] = None
     network: Optional[str] = None
     peer: Optional[str] = None
+    daemon: Optional[str] = None
     commands: tuple[Command, ...] = ()
 
     @property

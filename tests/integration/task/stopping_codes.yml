@@ -5,6 +5,14 @@
 
 # The codes whose cases need more than such a list, each with the file that tests it.
 tested_elsewhere:
+  # These make `health` fail.
+  backup_missing: tests/unit/diagnose/health/test_health.py
+  ca_missing: tests/unit/diagnose/health/test_health.py
+  databases_without_tls: tests/integration/diagnose/health/test_recovery.py
+  forwarded_port_taken: tests/unit/diagnose/health/test_health.py
+  pacemaker_without_fencing: tests/unit/deploy/cluster/test_active_backup.py
+  port_missing: tests/integration/diagnose/health/test_recovery.py
+  # These stop a task.
   acl_drops_nothing: tests/integration/ovn/match/test_harmful_rules.py
   chassis_key_overridden: tests/integration/deploy/chassis/test_chassis.py
   contradicting_rules: tests/integration/ovn/match/test_harmful_rules.py

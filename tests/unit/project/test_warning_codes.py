@@ -12,6 +12,7 @@ import ast
 import re
 
 import yaml
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Trait
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.project.sources import python_nodes
 from ansible_collections.northbound.ovn.tests.support.project.warning_codes import (
@@ -35,7 +36,7 @@ def _fault_codes() -> set[str]:
     for path, text in SOURCES.items():
         if any(package in str(path) for package in WITH_FAULTS):
             codes.update(name.lower() for name in re.findall(r"\bCode\.([A-Z_]+)", text))
-    return codes
+    return codes - {code.value for code in Code if code.has(Trait.NOT_CHECKED)}
 
 
 def _literal_codes() -> set[str]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import socket
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import partial
 from typing import NamedTuple, Optional
 
 from ..._ovn.command import Command, on_host, playbook, sbctl
@@ -49,14 +50,9 @@ def describe_silence(name: str, fault: str, unit: str = "") -> Silence:
     return Silence(f"{name} is too busy to respond", remedy)
 
 
-def lacks_southbound(fault: Fault, connection: Optional[str]) -> bool:
-    """Return whether a fault only says that the chassis cannot use the Southbound, whose servers can be the cause.
-
-    :param connection: the state that ovn-controller reports.
-    """
-    if fault.code is Code.CONTROLLER_OFF:
-        return connection == "not connected"
-    return fault.code in (Code.CERTIFICATE_REFUSED, Code.SOUTHBOUND_SILENT)
+def lacks_southbound(fault: Fault) -> bool:
+    """Return whether a fault only says that the chassis cannot use the Southbound, whose servers can be the cause."""
+    return fault.code in (Code.DAEMON_DISCONNECTED, Code.CERTIFICATE_REFUSED, Code.SOUTHBOUND_SILENT)
 
 
 def forwards_packets(state: ControllerState) -> bool:
@@ -88,20 +84,21 @@ def check(state: ControllerState) -> Results:
 
 def _check_open_vswitch(state: ControllerState) -> Results:
     if state.vswitchd.fault:
-        silence = describe_silence("ovs-vswitchd", state.vswitchd.fault)
-        text = f"{silence.text}, so the chassis forwards no new connections."
-        yield Fault(
-            Code.VSWITCHD_OFF, text, state.vswitchd.text, silence.remedy, stops=Stops.PACKETS, commands=silence.commands
-        )
+        yield _daemon_down("ovs-vswitchd", state.vswitchd, "forwards no new connections", Stops.PACKETS)
     else:
         yield "ovs-vswitchd"
     are_both_stopped = state.ovsdb.fault == state.vswitchd.fault == liveness.STOPPED
     if state.ovsdb.fault and not are_both_stopped:  # the unit of ovs-vswitchd starts both
-        silence = describe_silence("The ovsdb-server of Open vSwitch", state.ovsdb.fault, "ovsdb-server")
-        text = f"{silence.text}, so the chassis cannot connect new workloads."
-        yield Fault(
-            Code.OVSDB_OFF, text, state.ovsdb.text, silence.remedy, stops=Stops.CHANGES, commands=silence.commands
-        )
+        title = "The ovsdb-server of Open vSwitch"
+        yield _daemon_down("ovsdb-server", state.ovsdb, "cannot connect new workloads", Stops.CHANGES, title)
+
+
+def _daemon_down(daemon: str, reply: liveness.DaemonReply, effect: str, stops: Stops, title: str = "") -> Fault:
+    silence = describe_silence(title or daemon, reply.fault, unit=daemon)
+    text = f"{silence.text}, so the chassis {effect}."
+    return Fault(
+        Code.DAEMON_DOWN, text, reply.text, silence.remedy, stops=stops, daemon=daemon, commands=silence.commands
+    )
 
 
 def _fault_of_flows(state: ControllerState) -> Optional[Fault]:
@@ -120,7 +117,9 @@ def _fault_of_flows(state: ControllerState) -> Optional[Fault]:
         seen = "It has started with other_config:flow-restore-wait."
         remedy = "Unless a restart is in progress, remove this key."
         command = on_host("ovs-vsctl", "remove", "Open_vSwitch", ".", "other_config", "flow-restore-wait")
-        return Fault(Code.VSWITCHD_OFF, text, seen, remedy, stops=Stops.PACKETS, commands=(command,))
+        return Fault(
+            Code.DAEMON_PAUSED, text, seen, remedy, stops=Stops.PACKETS, daemon="ovs-vswitchd", commands=(command,)
+        )
     if not state.flows.total:
         text = f"Bridge {bridge} has no flows, so it drops all packets."
         return _lost_flows(text, "Open vSwitch counts 0 flows.", Stops.PACKETS)
@@ -140,16 +139,19 @@ def _lost_flows(text: str, seen: str, stops: Stops) -> Fault:
     return Fault(Code.NO_FLOWS, text, seen, remedy, stops=stops, commands=(restart,))
 
 
-def _controller_off(text: str, seen: str, remedy: str, *commands: Command) -> Fault:
-    return Fault(Code.CONTROLLER_OFF, text, seen, remedy, stops=Stops.CHANGES, commands=commands)
+def _controller_fault(code: Code, text: str, seen: str, remedy: str, *commands: Command) -> Fault:
+    return Fault(code, text, seen, remedy, stops=Stops.CHANGES, daemon="ovn-controller", commands=commands)
+
+
+_paused = partial(_controller_fault, Code.DAEMON_PAUSED)
+_not_connected = partial(_controller_fault, Code.DAEMON_DISCONNECTED)
+_not_registered = partial(_controller_fault, Code.CHASSIS_NOT_REGISTERED)
 
 
 def _fault_of_controller(state: ControllerState) -> Optional[Fault]:
     southbound = state.southbound
     if state.controller.fault:
-        silence = describe_silence("ovn-controller", state.controller.fault)
-        text = f"{silence.text}, so the chassis receives no changes."
-        return _controller_off(text, state.controller.text, silence.remedy, *silence.commands)
+        return _daemon_down("ovn-controller", state.controller, "receives no changes", Stops.CHANGES)
     if state.ovsdb.fault:  # its configuration is unknown
         return None
     if southbound.registration and (fault := _fault_of_registration(state.local.external_ids, southbound.registration)):
@@ -157,7 +159,7 @@ def _fault_of_controller(state: ControllerState) -> Optional[Fault]:
     if state.paused:
         text = "ovn-controller is paused, so the chassis receives no changes."
         resume = on_host("ovn-appctl", "-t", "ovn-controller", "debug/resume")
-        return _controller_off(text, "Its debug/status is paused.", "Let it continue.", resume)
+        return _paused(text, "Its debug/status is paused.", "Let it continue.", resume)
     if not state.is_connected:
         return _disconnected(state)
     if southbound.refused:
@@ -189,7 +191,7 @@ def _disconnected(state: ControllerState) -> Fault:
         "so the chassis receives no changes."
     )
     if not remote:
-        return _controller_off(text, "Open vSwitch has no external_ids:ovn-remote.", _DEPLOY_AGAIN, playbook("deploy"))
+        return _not_connected(text, "Open vSwitch has no external_ids:ovn-remote.", _DEPLOY_AGAIN, playbook("deploy"))
     if files and "ssl:" in remote:
         seen = (
             f"It uses {files['private_key']}, {files['certificate']} and {files['ca_cert']}, "
@@ -198,15 +200,15 @@ def _disconnected(state: ControllerState) -> Fault:
         if error:
             seen += f" {error}."
         remedy = f"Check the address and {_LOG}. If the files are wrong, remove them there: ovs-vsctl del-ssl"
-        return _controller_off(text, seen, remedy)
+        return _not_connected(text, seen, remedy)
     if state.southbound.refused:
-        return _controller_off(
+        return _not_connected(
             text, f"TLS fails because of a certificate: {error}.", _NEW_CERTIFICATE, playbook("deploy")
         )
     if error:
         remedy = f"{_CHECK_PATH} If the address is wrong, run {DEPLOY}."
-        return _controller_off(text, f"A test connection fails too: {error}.", remedy)
-    return _controller_off(text, f"It reports: {state.controller.text}.", f"Read the reason in {_LOG}.")
+        return _not_connected(text, f"A test connection fails too: {error}.", remedy)
+    return _not_connected(text, f"It reports: {state.controller.text}.", f"Read the reason in {_LOG}.")
 
 
 def has_wrong_hostname(state: ControllerState) -> bool:
@@ -245,11 +247,11 @@ def _address_is_taken(text: str, registration: Registration) -> Fault:
         "Give each host its own tunnel address. If that chassis is this very host, set the system-id back. "
         "Only if its host no longer exists, run the northbound.ovn.remove_chassis playbook."
     )
-    return _controller_off(text, " ".join(seen), remedy)
+    return _not_registered(text, " ".join(seen), remedy)
 
 
 def _system_id_has_changed(name: str, earlier: str) -> Fault:
-    return _controller_off(
+    return _not_registered(
         f"The system-id of this host has changed from {earlier} to {name}, so the chassis receives no changes.",
         f"The Southbound has the chassis {earlier} with the hostname and the tunnel address of this host.",
         "Set it back, also in /etc/openvswitch/system-id.conf if it has changed there.",
@@ -263,7 +265,7 @@ def _unregistered(keys: Mapping[str, str], registration: Registration) -> Fault:
     name = keys.get("system-id", "")
     text = f"The Southbound has no chassis {name}, although ovn-controller is connected."
     if not configured_encaps(keys):
-        return _controller_off(
+        return _not_registered(
             text, "ovn-encap-type and ovn-encap-ip are not both set.", _DEPLOY_AGAIN, playbook("deploy")
         )
     hostname = configured_hostname(keys) or socket.gethostname()
@@ -276,7 +278,7 @@ def _unregistered(keys: Mapping[str, str], registration: Registration) -> Fault:
         f"Read the reason in {_LOG}. With role-based access control, "
         f"the CN of this host's certificate must be {name}; {DEPLOY} sets both."
     )
-    return _controller_off(text, "No other chassis has its tunnel address.", remedy)
+    return _not_registered(text, "No other chassis has its tunnel address.", remedy)
 
 
 def _missing_endpoints(keys: Mapping[str, str], registration: Registration) -> Optional[Fault]:
@@ -287,7 +289,7 @@ def _missing_endpoints(keys: Mapping[str, str], registration: Registration) -> O
     if registration.rivals:
         return _address_is_taken(text, registration)
     remedy = f"This OVN release may not support the tunnel type. Read the reason in {_LOG}."
-    return _controller_off(text, "Open vSwitch has this tunnel endpoint.", remedy)
+    return _not_registered(text, "Open vSwitch has this tunnel endpoint.", remedy)
 
 
 def _wrong_hostname(keys: Mapping[str, str], registration: Registration) -> Fault:
@@ -301,7 +303,7 @@ def _wrong_hostname(keys: Mapping[str, str], registration: Registration) -> Faul
         "With role-based access control, ovn-controller may not change it, and the Southbound rejects all its writes."
     )
     command = sbctl("set", "Chassis", name, f"hostname={hostname}")
-    return _controller_off(text, seen, "Correct it in the Southbound.", command)
+    return _not_registered(text, seen, "Correct it in the Southbound.", command)
 
 
 def _system_id_of_another_host(keys: Mapping[str, str], registration: Registration) -> Fault:
@@ -315,4 +317,4 @@ def _system_id_of_another_host(keys: Mapping[str, str], registration: Registrati
         "Give the host its name of the inventory, and restart ovn-controller: ovs-vsctl set Open_vSwitch . "
         "external_ids:system-id=NAME"
     )
-    return _controller_off(f"ovn-controller uses the system-id {name}, which another host has.", seen, remedy)
+    return _not_registered(f"ovn-controller uses the system-id {name}, which another host has.", seen, remedy)

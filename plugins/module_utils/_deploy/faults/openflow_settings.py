@@ -79,6 +79,4 @@ def empty_bridges(bridges: Iterable[PhysicalFlows]) -> Iterator[Fault]:
             seen = f'It connects the physical network "{flows.network}".'
             remedy = "Let it work as a switch again."
             command = on_host("ovs-ofctl", "add-flow", flows.bridge, "priority=0,actions=NORMAL")
-            yield Fault(
-                Code.BRIDGE_EMPTY, text, seen, remedy, stops=Stops.SOME, network=flows.network, commands=(command,)
-            )
+            yield Fault(Code.NO_FLOWS, text, seen, remedy, stops=Stops.SOME, network=flows.network, commands=(command,))

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Find the workloads that are connected to OVN while their link is down. That can be intended."""
+"""Read the links of workloads: which are up, and which are down although OVN has connected them."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import NamedTuple
 from ..._base.program.run import Run
 from ..._ovn.command import on_host
 from ..._ovn.fault import Code, Fault, Stops
-from ..ovs.controller_status import LocalStatus, Row, is_installed
+from ..ovs.controller_status import LocalStatus, Row, integration_bridge, is_installed
 from . import interface_findings
 
 
@@ -22,7 +22,7 @@ class _NamespaceDevice(NamedTuple):
 
 
 def check(run: Run, local: LocalStatus) -> Iterator[Fault]:
-    """Yield a fault for each such workload."""
+    """Yield a fault for each connected workload whose link is down. That can be intended."""
     connected = [interface for interface in local.workloads if is_installed(interface)]
     devices = _devices_in_namespaces(run) if any(map(_has_left_the_host, connected)) else {}
     for interface in connected:
@@ -33,6 +33,25 @@ def check(run: Run, local: LocalStatus) -> Iterator[Fault]:
                 yield _down_in_namespace(port, interface["name"], namesakes[0].namespace)
         else:
             yield from interface_findings.faults_of_workload(port, interface)
+
+
+def running_ports(run: Run, local: LocalStatus) -> list[str]:
+    """Return the logical ports whose interface on the integration bridge is known to be up.
+
+    A workload that has ended leaves an interface without a device or a link. libvirt sets iface-id on any bridge.
+    """
+    bridge = integration_bridge(local.external_ids)
+    interfaces = [interface for interface in local.workloads if interface["bridge"] == bridge]
+    devices = _devices_in_namespaces(run) if any(map(_has_left_the_host, interfaces)) else {}
+    ports = set()
+    for interface in interfaces:
+        if _has_left_the_host(interface):
+            is_up = any(device.is_up for device in devices.get(interface["name"], ()))
+        else:
+            is_up = interface["link_state"] == "up"
+        if is_up and not interface_findings.defect_of(interface):
+            ports.add(interface["external_ids"]["iface-id"])
+    return sorted(ports - {""})
 
 
 def _has_left_the_host(interface: Row) -> bool:

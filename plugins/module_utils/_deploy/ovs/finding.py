@@ -26,6 +26,7 @@ def to_finding(fault: Fault) -> dict[str, Any]:
         "port": fault.port,
         "network": fault.network,
         "peer": fault.peer,
+        "daemon": fault.daemon,
         "commands": [command.to_result() for command in fault.commands],
     }
 
@@ -41,10 +42,17 @@ def from_finding(finding: Mapping[str, Any]) -> Fault:
         port=finding["port"],
         network=finding["network"],
         peer=finding["peer"],
+        daemon=finding["daemon"],
         commands=commands_in(finding),
     )
 
 
 def problems(faults: Iterable[Fault]) -> list[str]:
     """Return the faults of the daemons and the configuration as texts."""
-    return [fault.message for fault in faults if not fault.code.has(Trait.NOT_UP_TO_THE_HOST)]
+    return [fault.message for fault in faults if _is_up_to_the_host(fault)]
+
+
+def _is_up_to_the_host(fault: Fault) -> bool:
+    if fault.code is Code.NO_FLOWS and fault.network:  # another controller may manage the flows of a provider bridge
+        return False
+    return not fault.code.has(Trait.NOT_UP_TO_THE_HOST)

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from typing import Any, NamedTuple
 
 from ..._base.diagnostic import condensed
@@ -43,6 +43,11 @@ def _chassis(_northbound: Client, southbound: Client) -> Result:
 def _down_ports(_northbound: Client, southbound: Client) -> Result:
     view, missing = find_ports(southbound, down=True)
     return {"ports": port_results(view, missing, unconnected(southbound, view))}
+
+
+def _missing_ports(northbound: Client, _southbound: Client, ports: Collection[str]) -> Result:
+    (rows,) = northbound.select(Select("Logical_Switch_Port", (), ("name",)))
+    return {"ports": sorted(set(ports).difference(row["name"] for row in rows))}
 
 
 def _unchecked_backends(_northbound: Client, southbound: Client) -> Result:
@@ -112,9 +117,9 @@ def _subnets(northbound: Client, _southbound: Client) -> Result:
 
 
 class SiteQuery(NamedTuple):
-    """A function of the Northbound and the Southbound, and its time limit."""
+    """A function of the Northbound, the Southbound and the observation's arguments, and its time limit."""
 
-    read: Callable[[Client, Client], Result]
+    read: Callable[..., Result]
     seconds: int = 10
 
 
@@ -127,6 +132,7 @@ QUERIES = {
     "advertised": SiteQuery(_advertised_routes),
     # These read all ports or all rules.
     "addresses": SiteQuery(_address_conflicts, 60),
+    "missing": SiteQuery(_missing_ports, 60),
     "hops": SiteQuery(_next_hops, 60),
     "rules": SiteQuery(_rules, 60),
     "subnets": SiteQuery(_subnets, 60),

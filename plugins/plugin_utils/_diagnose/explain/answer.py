@@ -15,6 +15,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.records import (
     ANY_SMALL,
     PacketKind,
@@ -209,7 +210,7 @@ def _all_faults(path: PathInfo, findings: PathFindings, conclusion: Conclusion) 
     """Return the faults of the chassis, the test and the databases, without those that follow from another."""
     of_chassis = findings.stopping(*Stops)
     if any(fault.code is Code.NO_QUORUM for fault in path.faults):
-        of_chassis = [finding for finding in of_chassis if not findings.only_lacks_southbound(finding)]
+        of_chassis = [finding for finding in of_chassis if not lacks_southbound(finding)]
     faults = of_chassis + conclusion.faults
     for chassis in path.chassis:
         failure = findings.failed_host(chassis.name)

@@ -9,7 +9,6 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.tunnel_findings import wrong_address
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.finding import from_finding
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.vlans import UplinkVlans
@@ -23,7 +22,6 @@ _GENERAL_CODES = {
     Code.NO_UPLINK: Code.NO_LINK,
     Code.UPLINK_DOWN: Code.NO_LINK,
     Code.NO_BRIDGE: Code.NO_BRIDGE_MAPPING,
-    Code.BRIDGE_EMPTY: Code.NO_FLOWS,
 }
 
 
@@ -41,7 +39,6 @@ class ChassisCheck:
         self.findings = [from_finding(finding) for finding in result.get("findings", ())]
         self.checked: list[str] = result.get("checked") or []
         state = result.get("chassis") or {}
-        self.connection: Optional[str] = state.get("connection")
         self.tunnel_addresses = [encap["ip"] for encap in state.get("encaps") or ()]
         self.lacks_tunnel_address = bool(self.tunnel_addresses) and state["mtu"] is None
         self.workload_mtu: Optional[int] = (state.get("mtu") or {}).get("workloads")
@@ -83,10 +80,6 @@ class PathFindings:
     def stopping(self, *stops: Stops, on: Optional[str] = None) -> list[Fault]:
         """Return the findings that stop this much, on one chassis or by default on all."""
         return [finding for finding in self._on_path if on in (None, finding.chassis) and finding.stops in stops]
-
-    def only_lacks_southbound(self, finding: Fault) -> bool:
-        """Return whether a Southbound without a quorum explains a finding."""
-        return lacks_southbound(finding, self.checks[str(finding.chassis)].connection)
 
     def inside(self, chassis: str) -> list[Fault]:
         """Return the findings that can stop a packet inside a chassis."""

@@ -1,10 +1,11 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check that no chassis has more access to the databases than it needs."""
+"""Check that no machine has more access to the databases than it needs."""
 
 from __future__ import annotations
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import split_remote
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import playbook
 from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 
@@ -27,8 +28,31 @@ def check_port_filters(report: HealthReport, site: CheckedSite) -> None:
             )
 
 
+def check_databases_use_tls(report: HealthReport, site: CheckedSite) -> None:
+    """Report the hosts whose servers accept writes or Raft messages from the network without a certificate."""
+    text = "the databases accept plain TCP, so any machine that reaches their ports can change every network."
+    remedy = (
+        "Set ovn_tls: true, run northbound.ovn.convert, and switch your other database clients to TLS. If you trust "
+        "every such machine, add databases_without_tls to ovn_accept_warnings."
+    )
+    for host, targets in site.listeners.ok.items():
+        remotes = [database.working[host].raft_address for database in site.databases if host in database.working]
+        addresses = [split_remote(remote)[0] for remote in remotes if remote.startswith("tcp:")]
+        addresses += [_listening_address(target) for target in targets if target.startswith("ptcp:")]
+        if not all(address.startswith("127.") or address == "::1" for address in addresses):
+            report.problem("databases_without_tls", About.DATABASES, text, host, remedy=remedy)
+    for host, failure in site.listeners.failed.items():
+        report.unknown.append(f"whether the databases on {host} use TLS was not checked: {failure.message}")
+
+
+def _listening_address(target: str) -> str:
+    """Return the address in `ptcp:PORT:ADDRESS`; empty if the server listens on all."""
+    _port, _colon, address = target.removeprefix("ptcp:").partition(":")
+    return address.strip("[]")
+
+
 def check_chassis_certificates(report: HealthReport, site: CheckedSite) -> None:
-    """Warn about chassis whose certificate from the site's own CA opens the Northbound without a reason."""
+    """Report chassis whose certificate from the site's own CA opens the Northbound without a reason."""
     inventory = site.inventory
     own_cas = set(site.stored_cas.ok.values())
     entitled = {*inventory.central, *inventory.interconnect, *inventory.clients}
@@ -41,6 +65,6 @@ def check_chassis_certificates(report: HealthReport, site: CheckedSite) -> None:
                 "If a program on the host needs that, add the host to the ovn_clients group. Otherwise, run the "
                 "ovn_pki role or deploy."
             )
-            report.warning(
+            report.problem(
                 "chassis_has_full_access", About.CERTIFICATES, text, host, remedy=remedy, commands=[playbook("deploy")]
             )

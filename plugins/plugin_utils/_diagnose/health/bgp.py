@@ -32,7 +32,7 @@ def check_announcements(report: HealthReport, site: CheckedSite) -> None:
             text = "BIRD does not respond, so the host announces nothing."
             remedy = "Start ovn-bgp, or check its journal."
             report.problem(
-                "routing_daemon_down",
+                "daemon_down",
                 About.BGP,
                 text,
                 host,

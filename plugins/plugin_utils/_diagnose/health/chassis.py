@@ -10,10 +10,10 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
-from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.faults.daemon_findings import lacks_southbound
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import on_host, playbook
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault, Stops, Trait
 
 from .host_results import ChassisMtu, ChassisState
 from .report import About, HealthReport, Severity
@@ -21,8 +21,9 @@ from .site import CheckedSite
 
 # All other faults are about the chassis.
 _ABOUT = {
-    Code.VSWITCHD_OFF: About.DAEMONS,
-    Code.OVSDB_OFF: About.DAEMONS,
+    Code.DAEMON_DOWN: About.DAEMONS,
+    Code.DAEMON_PAUSED: About.DAEMONS,
+    Code.DAEMON_DISCONNECTED: About.DAEMONS,
     Code.NO_LINK: About.INTERFACES,
     Code.TUNNEL_ADDRESS: About.TUNNELS,
     Code.PORT_MOVES: About.PORTS,
@@ -65,29 +66,30 @@ def check_faults_of_each_chassis(report: HealthReport, site: CheckedSite) -> Non
     """Report what controller_info has found. Tunnels that are down are left to `tunnels.check_bfd`."""
     gateways = _gateways(site)
     moving_ports = set()  # both chassis find a port that moves, and one report is enough
+    unchecked: dict[str, list[str]] = {}  # the hosts, by the message of a check that has failed
     for host, chassis in site.chassis.ok.items():
         for fault in chassis.faults:
+            if fault.code.has(Trait.NOT_CHECKED):
+                unchecked.setdefault(fault.message, []).append(host)
+                continue
             if fault.code is Code.TUNNEL_DOWN or fault.port in moving_ports or _is_consequence(site, host, fault):
                 continue
             if fault.code is Code.PORT_MOVES:
                 moving_ports.add(fault.port)
             _report_fault(report, host, fault, gateways)
         _check_uplinks(report, host, chassis)
+    for message, hosts in unchecked.items():
+        report.unknown.append(printable(f"{few(hosts)}: {message}"))
 
 
 def _is_consequence(site: CheckedSite, host: str, fault: Fault) -> bool:
     """Return whether a fault only follows from one that an earlier step has reported."""
-    connection = site.chassis.ok[host].connection
-    if lacks_southbound(fault, connection):
+    if lacks_southbound(fault):
         return host in site.untrusted_hosts or site.all_central_hosts_untrusted or not site.southbound_works
-    is_unregistered = fault.code is Code.CONTROLLER_OFF and connection == "connected"
-    return is_unregistered and host in site.hosts_with_same_identity
+    return fault.code is Code.CHASSIS_NOT_REGISTERED and host in site.hosts_with_same_identity
 
 
 def _report_fault(report: HealthReport, host: str, fault: Fault, gateways: _Gateways) -> None:
-    if fault.code is Code.INGRESS_FILTER_UNKNOWN:
-        report.fault(Severity.WARNING, About.CHASSIS, fault, host)
-        return
     severity = Severity.PROBLEM
     if fault.network and fault.code in (Code.NO_LINK, Code.UPLINK_DOWN):
         carried = gateways.active.get(host, [])
@@ -101,7 +103,7 @@ def _report_fault(report: HealthReport, host: str, fault: Fault, gateways: _Gate
 
 
 def _check_uplinks(report: HealthReport, host: str, chassis: ChassisState) -> None:
-    """Warn of what does not stop a physical network yet, or may be intended."""
+    """Report what does not stop a physical network yet, or may be intended."""
     for bridge in chassis.dropping:
         text = f"A flow of {bridge} has dropped packets."
         remedy = f"Check whether this is intended: ovs-ofctl dump-flows {bridge}"
@@ -109,7 +111,7 @@ def _check_uplinks(report: HealthReport, host: str, chassis: ChassisState) -> No
     if chassis.forwards and not chassis.cut_off:
         for interface in chassis.no_link:
             report.warning(
-                "interface_without_link",
+                "no_link",
                 About.INTERFACES,
                 f"{interface} has no link.",
                 host,
@@ -122,11 +124,11 @@ def _check_uplinks(report: HealthReport, host: str, chassis: ChassisState) -> No
     for port in chassis.shadowed:
         text = f"A program or NAT rule has {port}, but host.forward leads it to OVN."
         remedy = "Give one of them another port."
-        report.warning("forwarded_port_taken", About.INTERFACES, text, host, remedy=remedy)
+        report.problem("forwarded_port_taken", About.INTERFACES, text, host, remedy=remedy)
     if chassis.uplinks_stopped:
         text = "ovn-uplinks is not running, so a reload of the firewall or the network can take the uplinks down."
         remedy = "Start it."
-        report.warning(
+        report.problem(
             "uplink_service_stopped",
             About.DAEMONS,
             text,
@@ -179,9 +181,9 @@ def check_mtu(report: HealthReport, site: CheckedSite) -> None:
                 f"Set the MTU of the workloads to {mtu.workloads}, or that of the underlay to "
                 f"{1500 + mtu.encapsulation} or more. controller_info lists the interfaces."
             )
-            report.warning("workload_mtu_too_large", About.MTU, text, host, remedy=remedy)
+            report.warning("tunnel_mtu_too_small", About.MTU, text, host, remedy=remedy)
         elif mtu.largest > smallest.workloads:
-            report.warning("workload_mtu_too_large", About.MTU, too_large_for_others, host)
+            report.warning("tunnel_mtu_too_small", About.MTU, too_large_for_others, host)
 
 
 def _describe_smaller_underlay(mtus: Mapping[str, ChassisMtu], smallest: ChassisMtu) -> str:

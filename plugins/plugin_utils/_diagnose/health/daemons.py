@@ -108,7 +108,7 @@ def check_changes_reach_southbound(report: HealthReport, site: CheckedSite) -> N
     elif timeouts and _any_northd_is_active(site):
         text = "ovn-northd has not applied a change within 30 seconds."
         remedy = "Check its CPU usage and its log."
-        report.warning("northd_slow", About.OVN_NORTHD, text, remedy=remedy)
+        report.warning("changes_stalled", About.OVN_NORTHD, text, remedy=remedy)
     elif any(failure.table == "NB_Global" for failure in timeouts):
         _report_stalled_changes(report)
     else:

@@ -13,6 +13,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.pro
     write_problems,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import ghosts, quorum
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import on_host, playbook
 
 from . import pair
 from .report import About, HealthReport
@@ -25,7 +26,7 @@ def check_databases_and_backups(report: HealthReport, site: CheckedSite) -> None
     for database in site.databases:
         if database.serves:
             _check_database(report, site, database)
-        _check_backups(report, site, database)
+            _check_backups(report, site, database)
 
 
 def _check_database(report: HealthReport, site: CheckedSite, database: DatabaseServers) -> None:
@@ -126,15 +127,28 @@ def _describe_cluster(database: DatabaseServers, witness: WorkingServer) -> str:
 
 
 def _check_backups(report: HealthReport, site: CheckedSite, database: DatabaseServers) -> None:
-    """Report a database that no host has backed up recently. A new host has only the timer."""
+    """Report a database that no host has backed up recently, unless the inventory turns its backups off."""
+    if site.backup_holders(database.name):
+        return
     for host in database.hosts:
-        if host not in site.backups.ok:  # it may have one
+        if host not in site.hosts.ok:  # it may have one
             return
-        if any(path.endswith(".timer") or f"/{database.name}-" in path for path in site.backups.ok[host]):
+        if any(path.endswith(".timer") for path in site.backups.ok.get(host, ())):  # a new host has only the timer
             return
-    text = f"{database.name}: no host has a recent backup."
-    remedy = "Check on each host: systemctl status 'ovn-backup@*', and journalctl -u 'ovn-backup@*'."
-    report.warning("backup_missing", About.DATABASES, text, remedy=remedy)
+        if host in site.backups.failed:
+            report.unknown.append(f"the backups on {host} were not checked: {site.backups.failed[host].message}")
+            return
+    servers = {host: server for host, server in database.connected.items() if host in site.backups.ok}
+    if not servers:
+        return
+    follower = min(servers, key=lambda host: servers[host].is_leader)  # the leader makes no backup
+    text = "no host has a recent backup."
+    remedy = (
+        "Start the timers, and take a backup. If you back up less often, raise ovn_health_backup_age. If you back up "
+        "in another way, set ovn_databases_backup: false."
+    )
+    commands = [playbook("deploy"), on_host("systemctl", "start", f"ovn-backup@{database.name}", host=follower)]
+    report.problem("backup_missing", About.DATABASES, text, database.name, remedy=remedy, commands=commands)
 
 
 def check_relays(report: HealthReport, site: CheckedSite) -> None:
@@ -147,7 +161,7 @@ def check_relays(report: HealthReport, site: CheckedSite) -> None:
         if host in site.relays.failed:
             text = f"the relay of the Southbound does not serve: {site.relays.failed[host].message}."
             remedy = "Start ovn-ovsdb-server-sb-relay, or check its log in /var/log/ovn."
-            report.problem("relay_down", About.DATABASES, text, host, remedy=remedy)
+            report.problem("daemon_down", About.DATABASES, text, host, remedy=remedy)
         if host not in site.relays.ok:
             continue
         nb_cfg = site.relays.ok[host]

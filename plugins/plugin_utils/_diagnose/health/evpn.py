@@ -23,7 +23,7 @@ def check_connections(report: HealthReport, site: CheckedSite) -> None:
         else:
             text = "FRR does not respond, so the fabric does not reach the workloads here."
             remedy = "Start ovn-frr-zebra and ovn-frr-bgpd, or check their journals."
-            report.problem("routing_daemon_down", About.BGP, text, host, remedy=remedy)
+            report.problem("daemon_down", About.BGP, text, host, remedy=remedy)
         for network in speaker.vnis:
             if network.down:
                 text = (

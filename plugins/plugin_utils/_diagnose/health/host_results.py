@@ -88,11 +88,25 @@ class DaemonInfo(NamedTuple):
         )
 
 
+class Validity(NamedTuple):
+    """The days since a certificate became valid, and until it expires."""
+
+    days_old: int
+    days_left: int
+
+    @classmethod
+    def parse(cls, certificate: Result) -> Optional[Validity]:
+        """Read the days; `None` if the file is unreadable."""
+        if certificate["days_left"] is None:
+            return None
+        return cls(certificate["days_old"], certificate["days_left"])
+
+
 class SigningCa(NamedTuple):
     """A CA certificate that has signed the certificate of a host."""
 
     common_name: str
-    days_left: int
+    validity: Validity
 
 
 class CertificateState(NamedTuple):
@@ -102,7 +116,7 @@ class CertificateState(NamedTuple):
     """
 
     problems: list[str]
-    days_left: Optional[int]
+    validity: Optional[Validity]
     signers: list[SigningCa]
     authority: Optional[str]
     trusted: set[str]
@@ -114,12 +128,13 @@ class CertificateState(NamedTuple):
         signers = []
         for authority in result["authorities"]:
             if authority["fingerprint"] == result["authority"]:
-                signers.append(SigningCa(authority["common_name"], authority["days_left"]))
+                validity = Validity(authority["days_old"], authority["days_left"])
+                signers.append(SigningCa(authority["common_name"], validity))
         problems = [problem.partition(". ")[0].removesuffix(".") for problem in result["problems"]]
         trusted = {authority["fingerprint"] for authority in result["authorities"]}
         names = result.get("subject_alt_names", [])
         opens_northbound = bool(names) and f"DNS:{CHASSIS}" not in names
-        return cls(problems, result["days_left"], signers, result["authority"], trusted, opens_northbound)
+        return cls(problems, Validity.parse(result), signers, result["authority"], trusted, opens_northbound)
 
 
 class ChassisMtu(NamedTuple):
@@ -141,7 +156,6 @@ class ChassisState(NamedTuple):
     """The result of controller_info, plus the logical ports that are `attached` and their `down_links`."""
 
     faults: list[Fault]
-    connection: str
     remotes: Sequence[str]
     forwards: bool
     offloads: bool
@@ -172,7 +186,6 @@ class ChassisState(NamedTuple):
         chassis = result["chassis"]
         return cls(
             faults=[from_finding(finding) for finding in result["findings"]],
-            connection=chassis["connection"],
             remotes=split_remotes(chassis.get("external_ids", {}).get("ovn-remote", ""))[0],
             forwards=chassis.get("forwards", False),
             offloads=result.get("offloads", False),

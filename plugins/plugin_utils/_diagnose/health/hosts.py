@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check that the hosts respond, and their clocks, certificates and disks."""
+"""Check that the hosts respond, and their clocks and disks."""
 
 from __future__ import annotations
 
@@ -12,11 +12,9 @@ from functools import partial
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import playbook
 
-from .host_results import CertificateState
 from .report import About, HealthReport
 from .site import CheckedSite
 from .task_results import TaskFailure
-from .thresholds import Thresholds
 
 
 def report_failures(report: HealthReport, failures: Mapping[str, TaskFailure]) -> None:
@@ -39,7 +37,7 @@ def _report_failed_host(report: HealthReport, host: str, failure: TaskFailure) -
         problem("host_lacks_library", text="it lacks the Python library ovs.", remedy=remedy, commands=commands)
     elif failure.is_disk_full:
         text = "a disk is full, so Ansible cannot run the checks."
-        problem("disk_full", text=text, remedy="Free disk space, and check again.")
+        problem("disk_space_low", text=text, remedy="Free disk space, and check again.")
     elif failure.is_unreachable:
         problem("host_unreachable", text=f"unreachable: {' '.join((failure.message or '').split())}")
     else:
@@ -68,74 +66,6 @@ def check_clocks(report: HealthReport, site: CheckedSite) -> None:
             text = f"the clock differs from the other hosts by {round(skew):+d} s."
             remedy = "Check its time synchronization."
             report.add(severity, "clock_differs", About.CLOCKS, text, host, remedy=remedy, cause=True)
-
-
-def check_certificates(report: HealthReport, site: CheckedSite) -> None:
-    """Report wrong certificates, and certificates and CAs that expire soon."""
-    report_failures(report, site.certificates.failed)
-    days_left: dict[str, int] = {}
-    for host, certificate in site.certificates.ok.items():
-        if certificate.problems and host not in site.reinstalled_hosts:
-            _report_wrong_certificate(report, host, certificate)
-        if certificate.days_left is None:
-            continue
-        if not certificate.problems:
-            days_left[host] = certificate.days_left
-            _check_certificate_expiry(report, host, certificate.days_left, site.thresholds)
-        _check_ca_expiry(report, certificate, site.thresholds)
-    if days_left:
-        first = min(days_left, key=lambda host: days_left[host])
-        report.state.append(f"the next certificate expires in {days_left[first]} days, on {first}")
-
-
-def _report_wrong_certificate(report: HealthReport, host: str, certificate: CertificateState) -> None:
-    text = f"{'; '.join(certificate.problems)}. New TLS connections of this host can fail."
-    commands = []
-    if any(signer.days_left < 0 for signer in certificate.signers):
-        remedy = "Run northbound.ovn.rotate_certificates with a new CA."
-    else:
-        remedy = "A deployment replaces the certificate."
-        commands.append(playbook("deploy"))
-    report.problem("certificate_invalid", About.CERTIFICATES, text, host, remedy=remedy, cause=True, commands=commands)
-
-
-def _check_certificate_expiry(report: HealthReport, host: str, days_left: int, thresholds: Thresholds) -> None:
-    severity = thresholds.certificate_days.severity(days_left)
-    if severity:
-        text = f"the certificate expires in {days_left} days."
-        remedy = "Replace it."
-        report.add(
-            severity,
-            "certificate_expires",
-            About.CERTIFICATES,
-            text,
-            host,
-            remedy=remedy,
-            commands=[playbook("rotate_certificates")],
-        )
-
-
-def _check_ca_expiry(report: HealthReport, certificate: CertificateState, thresholds: Thresholds) -> None:
-    for signer in certificate.signers:
-        severity = thresholds.authority_days.severity(signer.days_left)
-        if severity:
-            text = f"The CA '{signer.common_name}' expires in {signer.days_left} days, and with it all certificates."
-            remedy = "Replace it with northbound.ovn.rotate_certificates."
-            report.add(severity, "ca_expires", About.CERTIFICATES, text, remedy=remedy)
-
-
-def check_ca_exists(report: HealthReport, site: CheckedSite) -> None:
-    """Warn if no host can issue certificates."""
-    hosts = site.stored_cas.ok
-    if site.ca_holders or not hosts or site.excluded_hosts or site.stored_cas.failed:
-        return
-    if not any(certificate.authority for certificate in site.certificates.ok.values()):
-        return
-    text = "No responding host has the CA, so certificates cannot be issued or renewed."
-    remedy = ""
-    if site.unreachable_hosts.isdisjoint(site.inventory.central):
-        remedy = "Restore your copy on ovn_pki_ca_host. Without a copy, deploy explains how to create a new CA."
-    report.warning("ca_missing", About.CERTIFICATES, text, remedy=remedy)
 
 
 def check_disks(report: HealthReport, site: CheckedSite) -> None:

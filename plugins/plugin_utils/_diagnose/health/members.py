@@ -16,7 +16,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.sta
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, on_host, playbook
 
 from .hosts import report_failures
-from .report import PLACEHOLDER, About, HealthReport
+from .report import About, HealthReport
 from .server_results import DatabaseServers, ServerFault
 from .site import CheckedSite
 
@@ -28,7 +28,8 @@ _UNITS = {
     "OVN_IC_Northbound": "ovn-ovsdb-server-ic-nb",
     "OVN_IC_Southbound": "ovn-ovsdb-server-ic-sb",
 }
-_REPLACE_MEMBER = "run northbound.ovn.replace_member -e ovn_host="
+# Without a quorum, a running server with a damaged file can have the only copy of the data, so it must not stop.
+_REPLACE_LATER = "bring the other members back, then run northbound.ovn.replace_member for this host"
 
 
 class _Wording(NamedTuple):
@@ -47,12 +48,13 @@ class _Wording(NamedTuple):
 _WORDINGS = {
     ServerFault.UNSAVED: _Wording(
         "the file of {names} is damaged, although the server still runs",
-        "stop the server (systemctl stop {units}), and " + _REPLACE_MEMBER + PLACEHOLDER,
+        "stop the server, and replace the member",
+        ("stop",),
     ),
     ServerFault.DAMAGED: _Wording(
-        "the file of {names} is damaged, so no server can start with it", _REPLACE_MEMBER + PLACEHOLDER
+        "the file of {names} is damaged, so no server can start with it", "replace the member"
     ),
-    ServerFault.MISSING: _Wording("the file of {names} is missing", _REPLACE_MEMBER + PLACEHOLDER),
+    ServerFault.MISSING: _Wording("the file of {names} is missing", "replace the member"),
     ServerFault.FAILED: _Wording(
         "the server of {names} stopped working after it failed to write its file",
         "run northbound.ovn.deploy, which restarts the server",
@@ -108,13 +110,12 @@ def check_servers_work(report: HealthReport, site: CheckedSite) -> None:
         # Only a cluster has other members that can replace a lost file.
         wording = _word(faults, None if clustered.issuperset(faults) else "run northbound.ovn.restore")
         commands = _commands(wording)
-        if clustered.issuperset(faults) and {ServerFault.DAMAGED, ServerFault.MISSING}.issuperset(faults.values()):
+        if clustered.issuperset(faults) and any(fault.has_lost_file for fault in faults.values()):
             commands.append(playbook("replace_member", *extra_vars(ovn_host=host)))
-            wording = wording._replace(remedy="replace the member")
         is_disk_full = host in site.hosts_stopped_by_full_disk
         text, remedy = _sentences(wording, is_disk_full)
         if is_disk_full:
-            report.problem("disk_full", About.DISKS, text, host, remedy=remedy, cause=True, commands=commands)
+            report.problem("disk_space_low", About.DISKS, text, host, remedy=remedy, cause=True, commands=commands)
         else:
             report.problem("server_down", About.DATABASES, text, host, remedy=remedy, cause=True, commands=commands)
 
@@ -147,7 +148,7 @@ def _word(faults: Faults, remedy_for_lost_file: Optional[str]) -> _Wording:
     if worst.has_lost_file and remedy_for_lost_file:
         return _Wording(text, remedy_for_lost_file)
     units = [_UNITS[name] for name in databases[worst]]
-    return _Wording(text, _WORDINGS[worst].remedy.format(units=" ".join(units)), _WORDINGS[worst].systemctl, units)
+    return _Wording(text, _WORDINGS[worst].remedy, _WORDINGS[worst].systemctl, units)
 
 
 def _sentences(wording: _Wording, is_disk_full: bool) -> tuple[str, str]:
@@ -174,7 +175,7 @@ def check_quorum(report: HealthReport, site: CheckedSite) -> None:
     commands = []
     for host, faults in _faults_by_host(site.databases).items():
         if not faults.keys().isdisjoint(names):
-            commands += _commands(_word(faults, None), host)
+            commands += _commands(_word(faults, _REPLACE_LATER), host)
     report.problem("no_quorum", About.DATABASES, f"{text} {details}", cause=True, commands=commands)
 
 
@@ -225,7 +226,7 @@ def _describe_members(site: CheckedSite, faults_by_host: Mapping[str, Faults]) -
     """Return the faults of the members of clusters without a quorum. Hosts with the same faults share a text."""
     hosts_by_text: dict[str, list[str]] = {}
     for host, faults in faults_by_host.items():
-        wording = _word(faults, f"bring the other members back, then {_REPLACE_MEMBER}HOST")
+        wording = _word(faults, _REPLACE_LATER)
         text = " ".join(_sentences(wording, is_disk_full=host in site.hosts_stopped_by_full_disk))
         hosts_by_text.setdefault(text, []).append(host)
     return [f"On {', '.join(hosts)}, {text}" for text, hosts in hosts_by_text.items()]

@@ -60,4 +60,5 @@ def check_pacemaker(report: HealthReport, site: CheckedSite) -> None:
                 "Pacemaker has no fencing: if the hosts lose contact, both databases become active, "
                 "and one loses its writes."
             )
-            report.warning("pacemaker_without_fencing", About.DATABASES, text)
+            remedy = "Configure fencing."
+            report.problem("pacemaker_without_fencing", About.DATABASES, text, "ovn_central", remedy=remedy)

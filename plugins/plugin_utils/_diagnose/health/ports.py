@@ -103,6 +103,24 @@ def check_some_workload_is_attached(report: HealthReport, site: CheckedSite) -> 
         report.has_no_attached_workload = True
 
 
+def check_workloads_have_ports(report: HealthReport, site: CheckedSite) -> None:
+    """Report running workloads whose logical port does not exist, as after the loss of the Northbound."""
+    if failure := site.missing_ports.failure:
+        report.unknown.append(f"whether running workloads have their ports was not checked: {failure.message}")
+    for host, failure in site.running_ports.failed.items():
+        report.unknown.append(f"whether the workloads of {host} have their ports was not checked: {failure.message}")
+    missing = set(site.missing_ports.value or ())
+    remedy = (
+        "If the port was lost, apply its network definition again, or go back to a backup that has it with "
+        "northbound.ovn.restore -e ovn_restore_time=TIME. Otherwise, correct the interface's iface-id, or stop the "
+        "workload."
+    )
+    for host, running in site.running_ports.ok.items():
+        text = f"the Northbound has no such port, so its running workload on {host} has no network."
+        for port in sorted(missing.intersection(running)):
+            report.problem("port_missing", About.PORTS, text, port, remedy=remedy, cause=True)
+
+
 def check_port_bindings(report: HealthReport, site: CheckedSite) -> None:
     """Report enabled ports that are unbound or not up."""
     choices = site.choices.value
@@ -189,11 +207,7 @@ def check_address_conflicts(report: HealthReport, site: CheckedSite) -> None:
     """Report address conflicts as warnings, since some are intended."""
     conflicts = site.address_conflicts
     if conflicts.failure:
-        report.warning(
-            "addresses_not_checked",
-            About.ADDRESSES,
-            f"Addresses were not checked for conflicts: {conflicts.failure.message}",
-        )
+        report.unknown.append(f"addresses were not checked for conflicts: {conflicts.failure.message}")
     if conflicts.value is None:
         return
     for conflict in conflicts.value:

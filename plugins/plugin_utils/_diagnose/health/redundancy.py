@@ -105,7 +105,4 @@ def _gateway_risks(site: CheckedSite) -> Iterator[Risk]:
 
 def _backup_risks(site: CheckedSite) -> Iterator[Risk]:
     for database in site.databases:
-        holders = [
-            host for host, paths in site.backups.ok.items() if any(f"/{database.name}-" in path for path in paths)
-        ]
-        yield from _if_only(holders, Loss.BACKUP)
+        yield from _if_only(site.backup_holders(database.name), Loss.BACKUP)

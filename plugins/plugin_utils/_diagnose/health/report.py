@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import Any, NamedTuple, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.codes import STOP
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic, accepted_line
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few, printable
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, Terminal
@@ -133,7 +134,7 @@ class HealthReport:
 
     :param state: what works.
     :param unknown: what could not be checked.
-    :param accepted: the warnings that the user has accepted.
+    :param accepted: the findings that the user has accepted.
     :param failed_hosts: the hosts on which a task has failed.
     """
 
@@ -194,10 +195,11 @@ class HealthReport:
         self.findings.append(HealthFinding(severity, about, diagnostic, cause, fault.commands))
 
     def accept(self, is_accepted: Callable[[Diagnostic], bool]) -> None:
-        """Move the accepted warnings out of the findings. Problems always remain."""
+        """Move the accepted findings out of the report. A problem can be accepted only if its level is `stop`."""
         remaining = []
         for finding in self.findings:
-            if finding.severity is Severity.WARNING and is_accepted(finding.diagnostic):
+            is_acceptable = finding.severity is Severity.WARNING or finding.diagnostic.code in STOP
+            if is_acceptable and is_accepted(finding.diagnostic):
                 self.accepted.append(finding.diagnostic)
             else:
                 remaining.append(finding)

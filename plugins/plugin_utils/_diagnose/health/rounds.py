@@ -142,7 +142,8 @@ class HostRounds:
     def _of_chassis(self) -> Observations:
         if not self._is_in("ovn_chassis"):
             return {}
-        wanted: Observations = {"controller": {}, "listening": {"number": self._number, "seconds": self._flow_seconds}}
+        wanted: Observations = {"controller": {}, "ipsec": {}}
+        wanted["listening"] = {"number": self._number, "seconds": self._flow_seconds}
         if bgp_hosts([self._host], {self._host: self._settings}):
             wanted["bgp"] = {}
         return wanted
@@ -156,11 +157,16 @@ class HostRounds:
         suspects = self._suspect_files(self._host)
         if suspects:
             wanted["files"] = {"names": suspects}
+        working = [name for name, server in self._servers(self._host).items() if server["running"]]
+        if working:
+            wanted["listeners"] = {"names": working}
         if self._is_in("ovn_central") and self._host == self._reader():
             wanted["chassis"] = {}  # before the change, which makes each chassis late for a moment
             if any(self._may_have_active_northd(host) for host in self._groups["ovn_central"]):
                 wanted["changes"] = {}
             wanted.update({name: {} for name in _QUERIES})
+            if ports := self._running_ports(*self._groups.get("ovn_chassis", ())):
+                wanted["missing"] = {"ports": ports}
         return wanted
 
     def _third(self) -> Observations:
@@ -170,11 +176,25 @@ class HostRounds:
             wanted["arrived"] = {"number": self._number}
         if self._is_in("ovn_sb_relay"):  # the Southbound was read by now, so the relay must be as new
             wanted["relay"] = {}
+        if self._has_missing_port():  # a workload may have ended, and lost its port, since the first round
+            wanted["workloads"] = {}
         chassis = observed.get("controller", {}).get("chassis")
         if chassis and chassis["forwards"] and chassis["external_ids"].get("ovn-bridge-mappings"):
             wanted.update(self._of_uplinks())
             wanted.update(self._queries("holders", address_queries))
         return wanted
+
+    def _running_ports(self, *hosts: str) -> list[str]:
+        ports = []
+        for host in hosts:
+            ports += self._observed(host).get("controller", {}).get("running", ())
+        return ports
+
+    def _has_missing_port(self) -> bool:
+        missing = set()
+        for central in self._groups["ovn_central"]:
+            missing.update(self._observed(central).get("missing", {}).get("ports", ()))
+        return not missing.isdisjoint(self._running_ports(self._host))
 
     def _of_uplinks(self) -> Observations:
         return self._queries("uplinks", queries_of_chassis)

@@ -206,5 +206,5 @@ class PacemakerState(NamedTuple):
 
 
 def parse_backup_files(result: Result) -> list[str]:
-    """Return the paths of recent backups, and of the timer that makes them if it is new."""
+    """Return the paths of recent backups."""
     return [str(file["path"]) for file in result["files"]]

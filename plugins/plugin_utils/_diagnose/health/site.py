@@ -84,6 +84,11 @@ class SiteInventory:
         variables = self.variables[self.central[0]]
         return is_true(variables.get("ovn_databases_rbac", variables.get("ovn_tls", True)))
 
+    def has_own_ca(self, host: str) -> bool:
+        """Return whether the collection issues the certificates of a host, or of a hardware VTEP switch."""
+        variables = self.variables[self.host_of_switch.get(host, host)]
+        return bool(variables.get("ovn_pki_mode", "authority") == "authority")
+
     def physical_networks(self, host: str) -> set[str]:
         """Return the physical networks to which a deployment connects a host."""
         mappings = self.variables[host].get("ovn_controller_bridge_mappings") or ()
@@ -141,6 +146,7 @@ class CheckedSite:
 
         self.hosts = self._results("daemons", inventory.hosts, "daemons", DaemonInfo.parse)
         self.certificates = self._certificates()
+        self.ipsec_certificates = self._results("ipsec", inventory.chassis, "days_left", CertificateState.parse)
         self.chassis = self._results("controller", inventory.chassis, "chassis", ChassisState.parse)
         self.speakers = self._results("bgp", inventory.chassis, "sessions", SpeakerState.parse)
         self.kubernetes_controllers = self._kubernetes_services("ovn-kubernetes", inventory.central)
@@ -148,6 +154,7 @@ class CheckedSite:
 
         servers = [*inventory.central, *inventory.interconnect]
         self.databases = self._databases()
+        self.listeners: TaskResults[list[str]] = self._results("listeners", servers, "targets", itemgetter("targets"))
         self.backups = self._results("backups", servers, "files", parse_backup_files)
         self.stored_cas: TaskResults[str] = self._results("ca", inventory.hosts, "current", itemgetter("current"))
         self.pacemaker = self._results("pacemaker", inventory.central, "rc", PacemakerState.parse)
@@ -159,6 +166,11 @@ class CheckedSite:
 
         self.registry = self._query("chassis", "chassis", ChassisRegistry.parse)
         self.down_ports = self._query("ports", "ports", parse_down_ports)
+        self.missing_ports: QueryResult[list[str]] = self._query("missing", "ports", itemgetter("ports"))
+        # of the chassis with a missing port, after the Northbound was read
+        self.running_ports: TaskResults[list[str]] = self._results(
+            "workloads", inventory.chassis, "running", itemgetter("running")
+        )
         self.choices = self._query("disabled", "tables", NorthboundChoices.parse)
         self.provider_networks = self._query("networks", "tables", ProviderNetworks.parse)
         self.unchecked_backends = self._query("unchecked", "tables", parse_unchecked_backends)
@@ -273,6 +285,10 @@ class CheckedSite:
         """The hosts that have the key of a CA whose certificates are in use."""
         in_use = {certificate.authority for certificate in self.certificates.ok.values()}
         return [host for host, fingerprint in self.stored_cas.ok.items() if fingerprint in in_use]
+
+    def backup_holders(self, database: str) -> list[str]:
+        """Return the hosts that have a recent backup of a database."""
+        return [host for host, paths in self.backups.ok.items() if any(f"/{database}-" in path for path in paths)]
 
     # The faults that explain others
 

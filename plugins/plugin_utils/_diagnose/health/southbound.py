@@ -5,11 +5,11 @@
 
 from __future__ import annotations
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars, extra_vars_text
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import playbook, sbctl
 
-from .report import PLACEHOLDER, About, HealthReport
+from .report import About, HealthReport
 from .site import CheckedSite, shared_values
 
 
@@ -48,19 +48,21 @@ def check_chassis_are_known_and_up_to_date(report: HealthReport, site: CheckedSi
     if registry is None:
         return
     running_on = {state.system_id: host for host, state in site.hosts.ok.items()}
+    unlisted = {chassis.name for chassis in registry.own_chassis} - site.inventory.host_of_chassis.keys()
     up_to_date = 0
     for chassis in registry.own_chassis:
         host = site.inventory.host_of_chassis.get(chassis.name)
         if host is None and chassis.name in running_on:
             text = f"the chassis runs on {running_on[chassis.name]}, which has another name in the inventory."
             remedy = "Set its system-id back, or correct ovn_system_id."
-            report.warning("chassis_name_differs", About.CHASSIS, text, chassis.name, remedy=remedy)
+            report.warning("chassis_not_in_inventory", About.CHASSIS, text, chassis.name, remedy=remedy)
         elif host is None:
+            name = chassis.name if len(unlisted) == 1 else "NAME"  # several chassis are one finding
             text = "the chassis is not in the inventory."
             remedy = (
                 "If its host still runs, add it to the ovn_chassis group: outside that group, it can have full "
-                "access to the databases. If it is gone for good, run northbound.ovn.remove_chassis with "
-                f"ovn_host={PLACEHOLDER}."
+                "access to the databases. If it is gone for good, run northbound.ovn.remove_chassis "
+                f"{extra_vars_text(ovn_host=name)}"
             )
             report.warning("chassis_not_in_inventory", About.CHASSIS, text, chassis.name, remedy=remedy)
         if host in site.faulty_chassis_hosts:  # the Southbound still has its last state

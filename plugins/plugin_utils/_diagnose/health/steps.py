@@ -11,6 +11,7 @@ from __future__ import annotations
 from . import (
     access,
     bgp,
+    certificates,
     chassis,
     daemons,
     databases,
@@ -35,8 +36,9 @@ STEPS = (
     # Hosts
     hosts.check_hosts_respond,
     hosts.check_clocks,
-    hosts.check_certificates,
-    hosts.check_ca_exists,
+    certificates.check_certificates,
+    certificates.check_ca_exists,
+    access.check_databases_use_tls,
     access.check_chassis_certificates,
     access.check_port_filters,
     # Database servers
@@ -86,6 +88,7 @@ STEPS = (
     ports.check_disabled_ports,
     ports.check_links_of_workloads,
     ports.check_some_workload_is_attached,
+    ports.check_workloads_have_ports,
     ports.check_port_bindings,
     ports.check_backends_have_started,
     next_hops.check_next_hops,

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.chassis.settings import chassis_names
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.options import needs, packet_options
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.explain.run import ExplainRun, Reported
@@ -88,4 +87,4 @@ def packet_on_path(readers: Sequence[str], hostvars: Row, registers: Row, host: 
 def _can_test(check: Row) -> bool:
     if "findings" not in check:
         return False
-    return not any(Code(finding["code"]) in (Code.VSWITCHD_OFF, Code.OVSDB_OFF) for finding in check["findings"])
+    return not any(finding["daemon"] in ("ovs-vswitchd", "ovsdb-server") for finding in check["findings"])

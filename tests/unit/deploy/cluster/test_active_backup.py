@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 import pytest
@@ -134,13 +135,13 @@ FAILURE = '</nodes><failures><failure op_key="ovn-databases-server_monitor_10000
     [
         ("c1", "c1", None),
         ('standby="false"', 'standby="true"', "warning  c1: the host is in standby mode"),
-        ('stonith-enabled="true"', 'stonith-enabled="false"', "warning  Pacemaker has no fencing"),
+        ('stonith-enabled="true"', 'stonith-enabled="false"', r"PROBLEM  ovn_central: .*\[pacemaker_without_fencing"),
         ("</nodes>", FAILURE, "warning  c1: Pacemaker reports a failed monitor"),
     ],
 )
 def test_health_of_pacemaker(old: str, new: str, finding: str | None) -> None:
     lines = pacemaker_lines({"rc": 0, "stdout": CRM_MON.replace(old, new)})
-    assert [line.startswith(finding) for line in lines] == ([True] if finding else [])
+    assert [bool(re.match(str(finding), line)) for line in lines] == ([True] if finding else [])
 
 
 def test_stopped_pacemaker() -> None:

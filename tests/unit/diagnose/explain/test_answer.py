@@ -275,12 +275,12 @@ def test_packets_do_not_refute_what_they_cannot_test():
 
 
 @pytest.mark.parametrize(
-    ("connection", "codes"), [("not connected", ["no_quorum"]), ("connected", ["controller_off", "no_quorum"])]
+    ("code", "codes"), [(Code.DAEMON_DISCONNECTED, ["no_quorum"]), (Code.DAEMON_DOWN, ["daemon_down", "no_quorum"])]
 )
-def test_lost_quorum_explains_only_a_lost_connection(connection, codes):
+def test_lost_quorum_explains_only_a_lost_connection(code, codes):
     path = path_info(faults=[Fault(Code.NO_QUORUM, "No quorum.", "", "").to_result()])
-    finding = Fault(Code.CONTROLLER_OFF, "Off.", "", "", stops=Stops.CHANGES)
-    check = controller_info(finding, chassis={"connection": connection})
+    finding = Fault(code, "Off.", "", "", stops=Stops.CHANGES)
+    check = controller_info(finding)
     answer = explained(path, {"h1": check}, packet_tests(ANSWERED), "")
     assert [fault["code"] for fault in answer["faults"]] == codes
 

@@ -94,11 +94,17 @@ def daemons(host: str) -> Row:
 
 def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
     """Return the results for all hosts of a healthy deployment."""
-    authority = {"fingerprint": "f", "common_name": "OVN CA", "days_left": 3000}
+    authority = {"fingerprint": "f", "common_name": "OVN CA", "days_old": 4300, "days_left": 3000}
     hosts: dict[str, Row] = {
         host: {
             "daemons": daemons(host),
-            "tls": {"problems": [], "days_left": 300, "authority": "f", "authorities": [dict(authority)]},
+            "tls": {
+                "problems": [],
+                "days_old": 3350,
+                "days_left": 300,
+                "authority": "f",
+                "authorities": [dict(authority)],
+            },
         }
         for host in [*CENTRAL, *names]
     }
@@ -201,7 +207,7 @@ def test_chassis_that_is_down(fault: str) -> None:
     """If nothing has changed since, the Southbound still calls it up to date."""
     hosts = site()
     if fault == "stopped":
-        put(hosts, "h1.controller.findings", [finding("controller_off", "changes")])
+        put(hosts, "h1.controller.findings", [finding("daemon_down", "changes")])
     else:
         hosts[CHASSIS[0]] = {"daemons": {"unreachable": True, "msg": "Connection timed out"}}
     put(hosts, "c1.chassis.chassis.0.late", True)
@@ -236,10 +242,45 @@ def test_chassis_whose_certificate_opens_the_northbound() -> None:
     put(hosts, "c1.tls.subject_alt_names", ["DNS:c1"])
     put(hosts, "h1.tls.subject_alt_names", ["DNS:h1"])
     put(hosts, "h2.tls.subject_alt_names", ["DNS:h2", "DNS:ovn-chassis.invalid"])
+    (problem,) = report(hosts)["problems"]
+    assert (problem["code"], problem["where"]) == ("chassis_has_full_access", ["h1"])
+    assert report(hosts, groups={"ovn_clients": ["h1"]})["diagnostics"] == []
+
+
+def test_site_without_a_ca() -> None:
+    hosts = site()
+    for host in CENTRAL:
+        hosts[host]["ca"] = {"current": ""}
+    assert [problem["code"] for problem in report(hosts)["problems"]] == ["ca_missing"]
+    assert report(hosts, accepted="ca_missing")["healthy"]
+    hosts["c3"] = {"daemons": {"unreachable": True}}
+    assert [problem["code"] for problem in report(hosts)["problems"]] == ["host_unreachable"]
+
+
+@pytest.mark.parametrize(
+    ("path", "value", "mode", "says"),
+    [
+        ("h1.tls.days_left", 20, "authority", "renews it. Run ansible-playbook northbound.ovn.deploy"),
+        ("h1.tls.days_left", 20, "provided", "Run ansible-playbook northbound.ovn.rotate_certificates"),
+        ("h1.tls.problems", ["It has expired."], "provided", "Put new files from your CA"),
+        ("h1.tls.authorities.0.days_left", 100, "authority", "renews it. Run ansible-playbook northbound.ovn.deploy"),
+        ("h1.tls.authorities.0.days_left", 100, "provided", "as ca.pem.new"),
+    ],
+)
+def test_remedy_depends_on_the_issuer(path: str, value: Any, mode: str, says: str) -> None:
+    hosts = site()
+    put(hosts, path, value)
+    hostvars = as_hostvars(hosts)
+    hostvars["h1"]["ovn_pki_mode"] = mode
+    (diagnostic,) = health(hostvars, CENTRAL, CHASSIS)["diagnostics"]
+    assert says in diagnostic["remedy"]
+
+
+def test_short_certificate_that_no_run_renews_yet() -> None:
+    hosts = site()
+    hosts["h1"]["tls"].update(days_old=10, days_left=20)
     (warning,) = report(hosts)["warnings"]
-    assert warning["where"] == ["h1"]
-    assert "opens the Northbound" in warning["text"]
-    assert report(hosts, groups={"ovn_clients": ["h1"]})["warnings"] == []
+    assert "remove ovn_pki_days" in warning["text"]
 
 
 def test_no_filter_is_intended() -> None:
@@ -252,22 +293,15 @@ def test_no_filter_is_intended() -> None:
 
 def test_address_conflicts_are_warnings() -> None:
     hosts = site()
-    for result, says in (
-        (
-            {
-                "conflicts": [{}],
-                "summary": [{"code": "duplicate_address", "object": "web", "message": "two ports have 10.1.0.11"}],
-            },
-            "10.1.0.11",
-        ),
-        ({"msg": "timed out"}, "not checked"),
-    ):
-        hosts["c2"]["addresses"] = result
-        found = report(hosts)
-        (warning,) = found["warnings"]
-        assert found["healthy"]
-        assert warning["about"] == "addresses"
-        assert says in warning["text"]
+    conflict = {"code": "duplicate_address", "object": "web", "message": "two ports have 10.1.0.11"}
+    hosts["c2"]["addresses"] = {"conflicts": 1, "summary": [conflict]}
+    found = report(hosts)
+    (warning,) = found["warnings"]
+    assert (found["healthy"], warning["about"], warning["text"]) == (True, "addresses", conflict["message"])
+
+    hosts["c2"]["addresses"] = {"msg": "timed out"}
+    found = report(hosts)
+    assert (found["diagnostics"], found["unknown"]) == ([], ["addresses were not checked for conflicts: timed out"])
 
 
 def test_forwarded_ports_without_a_gateway() -> None:
@@ -280,7 +314,7 @@ def test_forwarded_ports_without_a_gateway() -> None:
     assert [line for line in result["state"] if "forwarded" in line] == [
         "h2 is not an active gateway, so its forwarded ports 2222/tcp reach no router. The active gateway: h1"
     ]
-    shadowed, stopped = result["warnings"]
+    shadowed, stopped = result["problems"]
     assert "A program or NAT rule has 2222/tcp" in shadowed["text"]
     assert "ovn-uplinks is not running" in stopped["text"]
 
@@ -396,9 +430,9 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
         ),
         (
             "h1.controller.findings",
-            [finding("vswitchd_off", "packets")],
+            [finding("daemon_down", "packets")],
             "problem",
-            "h1: It has vswitchd_off. Seen. Mend it.",
+            "h1: It has daemon_down. Seen. Mend it.",
         ),
         ("h2.controller.findings", [finding("no_link", network="public")], "warning", "h2: It has no_link."),
         ("h1.controller.findings", [finding("tunnel_down", peer="h2")], "problem", "h1: It has tunnel_down."),
@@ -508,7 +542,7 @@ PORT = {"logical_port": "web-1", "type": "", "external_ids": {}, "reasons": ["No
         (
             "c2.backups.files",
             [{"path": "/var/backups/ovn/OVN_Northbound-20260102T030405Z.db.gz"}],
-            "warning",
+            "problem",
             "OVN_Southbound: no host has a recent backup",
         ),
         (
@@ -600,7 +634,7 @@ def test_chassis_known_to_one_side_only() -> None:
     assert (
         "warning  h9: the chassis is not in the inventory. If its host still runs, add it to the ovn_chassis group: "
         "outside that group, it can have full access to the databases. If it is gone for good, "
-        "run northbound.ovn.remove_chassis with ovn_host=h9. [chassis_not_in_inventory]"
+        "run northbound.ovn.remove_chassis -e ovn_host=h9 [chassis_not_in_inventory]"
     ) in lines
 
 
@@ -758,7 +792,7 @@ def test_lost_member_is_one_problem() -> None:
         "and the file of OVN_Northbound and OVN_Southbound is damaged"
     )
     assert text.endswith(
-        "then replace the member. [disk_full] Run ansible-playbook northbound.ovn.replace_member -e ovn_host=c2"
+        "then replace the member. [disk_space_low] Run ansible-playbook northbound.ovn.replace_member -e ovn_host=c2"
     )
     hosts["c2"] = {"daemons": {"unreachable": True, "msg": "timed out"}}
     assert problems(hosts) == ["c2: unreachable: timed out [host_unreachable]"]
@@ -779,8 +813,7 @@ def test_lost_quorum_is_one_problem(file: str, remedy: str) -> None:
     for host in ("c2", "c3"):
         stop(hosts, host, file=file)
     put(hosts, "c1.daemons.daemons.ovn-northd.status", "standby")
-    put(hosts, "h1.controller.chassis.connection", "not connected")
-    put(hosts, "h1.controller.findings", [finding("controller_off", "changes")])
+    put(hosts, "h1.controller.findings", [finding("daemon_disconnected", "changes")])
     (text,) = problems(hosts)
     assert text.startswith("OVN_Northbound and OVN_Southbound have no quorum")
     assert remedy in text
@@ -843,10 +876,44 @@ def test_no_change_within_the_limit() -> None:
     assert (report(hosts)["warnings"], len(report(hosts)["problems"])) == ([], 1)
 
 
-def test_new_host_without_backups() -> None:
+def test_site_without_backups() -> None:
     hosts = site()
-    put(hosts, "c2.backups.files", [{"path": "/etc/systemd/system/ovn-backup@.timer"}])
-    assert report(hosts)["warnings"] == []
+    del hosts["c2"]["backups"]  # the inventory turns them off
+    assert report(hosts)["summary"][2:] == [
+        "Run      ansible-playbook northbound.ovn.deploy",
+        "Run      on c3: systemctl start ovn-backup@OVN_Northbound",
+        "Run      on c3: systemctl start ovn-backup@OVN_Southbound",
+    ]
+    assert report(hosts, accepted="backup_missing")["healthy"]
+    assert [text[:15] for text in problems({**hosts, "c2": {"daemons": {"unreachable": True}}})] == ["c2: unreachable"]
+    del hosts["c1"]["backups"], hosts["c3"]["backups"]
+    assert report(hosts)["diagnostics"] == []
+
+
+def test_only_problems_with_the_level_stop_can_be_accepted() -> None:
+    hosts = site()
+    put(hosts, "h1.controller.chassis.shadowed", ["22/tcp"])
+    put(hosts, "h1.controller.findings", [finding("no_link", network="public")])
+    assert [problem["code"] for problem in report(hosts)["problems"]] == ["no_link", "forwarded_port_taken"]
+    found = report(hosts, accepted=["no_link", "forwarded_port_taken"])
+    assert [problem["code"] for problem in found["problems"]] == ["no_link"]
+
+
+@pytest.mark.parametrize(
+    ("target", "raft", "is_open"),
+    [
+        ("pssl:6641:192.0.2.1", "ssl:192.0.2.1:6643", False),
+        ("ptcp:6641:[::1]", "tcp:127.0.0.1:6643", False),
+        ("ptcp:6641:[::]", "ssl:192.0.2.1:6643", True),
+        ("ptcp:6641", "ssl:192.0.2.1:6643", True),
+        ("pssl:6641", "tcp:192.0.2.1:6643", True),
+    ],
+)
+def test_plain_tcp(target: str, raft: str, is_open: bool) -> None:
+    hosts = site()
+    hosts["c2"]["listeners"] = {"targets": [target]}
+    put(hosts, f"c2.{NB}.status.address", raft)
+    assert [problem["where"] for problem in report(hosts)["problems"]] == ([["c2"]] if is_open else [])
 
 
 def test_same_problem_on_many_hosts_is_one_finding() -> None:
@@ -1063,10 +1130,33 @@ def test_many_findings_leave_the_first_remedy_in_the_last_screen() -> None:
     assert summary[-1].startswith("more     32 more")
 
 
-def test_finding_that_is_only_a_warning() -> None:
+@pytest.mark.parametrize("code", ["ingress_filter_unknown", "uplink_unknown"])
+def test_failed_check_of_a_chassis_is_unknown(code: str) -> None:
     hosts = site()
-    put(hosts, "h1.controller.findings", [finding("ingress_filter_unknown")])
-    assert "OVN is healthy: no problems, 1 warning in what was checked." in report(hosts)["summary"]
+    for host in CHASSIS:
+        put(hosts, f"{host}.controller.findings", [finding(code)])
+    found = report(hosts)
+    assert (found["diagnostics"], found["unknown"]) == ([], [f"h1, h2: It has {code}. Seen. Mend it."])
+
+
+def test_names_in_commands_stay_text() -> None:
+    hosts = site()
+    put(hosts, "c1.chassis.chassis.1.name", "{{ 6 * 7 }} a=b")
+    (warning,) = report(hosts)["warnings"]
+    assert warning["text"].endswith("""-e '{"ovn_host": {"__ansible_unsafe": "{{ 6 * 7 }} a=b"}}'""")
+
+
+def test_server_with_a_damaged_file_is_stopped_and_replaced() -> None:
+    hosts = site()
+    put(hosts, "c2.databases.results.0.file", "damaged")
+    assert report(hosts)["summary"][-2:] == [
+        "Run      on c2: systemctl stop ovn-ovsdb-server-nb",
+        "Run      ansible-playbook northbound.ovn.replace_member -e ovn_host=c2",
+    ]
+    stop(hosts, "c3")
+    (text,) = problems(hosts)
+    assert "no quorum" in text
+    assert "systemctl stop" not in text, "it may have the only copy of the data"
 
 
 def test_databases_that_no_host_has_read() -> None:
@@ -1087,6 +1177,7 @@ def observers_of(name: str, hosts: dict[str, Row]) -> list[str]:
 def test_one_sound_host_reads_the_databases() -> None:
     hosts = site()
     assert (observers_of("hops", hosts), observers_of("files", hosts)) == (["c1"], [])
+    assert observers_of("listeners", hosts) == CENTRAL
     put(hosts, "c1.daemons.disk_free", 0)
     put(hosts, "c2.databases.results.1.cluster.connected", False)
     assert (observers_of("hops", hosts), observers_of("files", hosts)) == (["c3"], ["c1"])
