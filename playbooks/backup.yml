@@ -1,6 +1,6 @@
 ---
 # Backs up each database, also those of the interconnection, on a host that serves it, on a follower if there is one. If nothing has changed since the
-# newest backup of that host, it writes no new one.
+# newest backup of that host, it writes no new one. With one central host, the control node keeps a copy.
 #
 #   ansible-playbook northbound.ovn.backup
 #
@@ -19,6 +19,10 @@
   gather_facts: false
   vars_files: [vars/backups.yml, vars/operation.yml]
   tasks:
+    - name: Read the address of the only central host
+      ansible.builtin.import_tasks: tasks/addresses.yml
+      when: groups['ovn_central'] == [inventory_hostname] and not ovn_address | default('')
+
     - name: Find the servers of the databases
       northbound.ovn.internal_ovsdb_member_info:
         databases: >-
@@ -42,7 +46,7 @@
           northbound.ovn.ovsdb_backup:
             database: "{{ item }}"
             directory: "{{ __ovn_backups }}"
-            keep: "{{ ovn_databases_backup_keep | default(omit) }}"
+            keep: "{{ ovn_databases_backup_keep | default(0, true) }}"
             timeout: 600
           loop: "{{ __ovn_serving | dict2items | selectattr('value.0', 'eq', inventory_hostname) | map(attribute='key') }}"
           register: __ovn_backup
@@ -50,17 +54,16 @@
         - name: Copy the backups to the control node and to other hosts
           ansible.builtin.include_tasks: tasks/copy_backups.yml
           vars:
-            __ovn_files: "{{ __ovn_backup.results | map(attribute='file') | select | list }}"
-          when: (ovn_backup_fetch is defined or __ovn_copies | length > 0) and not ansible_check_mode
+            __ovn_hosts_to_copy_to: "{{ __ovn_copies }}"
+            __ovn_files_to_copy: "{{ __ovn_backup.results | map(attribute='file') | select | list }}"
+          when: (__ovn_fetch_directories + __ovn_copies) | length > 0 and not ansible_check_mode
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml
 
     - name: Show the answer
       northbound.ovn.internal_answer:
-        lines: >-
-          {{ __ovn_run
-             | northbound.ovn.internal_plan('backup_answer', __ovn_results, __ovn_copies + ([__ovn_fetch_directory] if ovn_backup_fetch is defined else [])) }}
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('backup_answer', __ovn_results, __ovn_copies + __ovn_fetch_directories) }}"
       run_once: true
       vars:
         __ovn_results: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='__ovn_backup', default={}) | list }}"

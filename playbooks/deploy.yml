@@ -399,27 +399,6 @@
           when: ovn_ipsec is defined
       rescue: *incomplete
 
-# The timers make their first backups up to a day later. A run that has nothing else to do makes none.
-- name: Back up databases that have no backup
-  hosts: >-
-    {{ __ovn_central_result.backup | default([])
-       if (not ansible_check_mode if __ovn_central_differing else __ovn_chassis_differing.chassis | default([])) else [] }}
-  strategy: ansible.builtin.linear
-  vars_files: [vars/hosts.yml, vars/backups.yml]
-  become: true
-  gather_facts: false
-  tasks:
-    - name: Back up databases that have no backup
-      block:
-        - name: Back up the databases
-          northbound.ovn.ovsdb_backup:
-            database: "{{ item }}"
-            directory: "{{ __ovn_backups }}"
-            timeout: 600
-          loop: [OVN_Northbound, OVN_Southbound]
-          throttle: 1 # a server does not respond while it writes a backup
-      rescue: *incomplete
-
 # After all other changes, because it fails if the API server is down.
 - name: Connect the Kubernetes cluster
   hosts: "{{ __ovn_kubernetes_hosts }}"

@@ -107,7 +107,7 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [vars/backups.yml]
+  vars_files: [vars/hosts.yml, vars/backups.yml]
   tasks:
     - name: Back up the databases
       block:
@@ -120,10 +120,15 @@
           northbound.ovn.ovsdb_backup:
             database: "{{ item }}"
             directory: "{{ __ovn_backups }}"
-            keep: 0
             timeout: 600
           loop: "{{ __ovn_serving | dict2items | selectattr('value') | selectattr('value.0', 'eq', inventory_hostname) | map(attribute='key') }}"
           when: not ovn_remove_data | default(false) | bool
+
+        - name: Set aside the site's backups on the control node
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_databases
+            tasks_from: retire_copies
+          when: __ovn_site_directory | length > 0
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml

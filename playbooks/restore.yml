@@ -1,6 +1,6 @@
 ---
 # Recreates databases from backups. All rows keep their UUIDs. By default it restores every database that is no longer served, from the newest backup on
-# the central hosts. Old files are moved aside, not deleted.
+# the central hosts or, for a site with one central host, on the control node. Old files are moved aside, not deleted.
 #
 #   ansible-playbook northbound.ovn.restore                                shows the age of the backups and what would be lost, and changes nothing
 #   ansible-playbook northbound.ovn.restore -e ovn_restore_confirm=true
@@ -38,10 +38,10 @@
 
         - name: Find backups on the control node
           northbound.ovn.ovsdb_backup_info:
-            directory: "{{ ovn_restore_from | expanduser | realpath }}"
+            directory: "{{ __ovn_restore_directory }}"
             not_after: "{{ ovn_restore_time | default(omit, true) }}"
           register: __ovn_fetched
-          when: ovn_restore_from is defined
+          when: __ovn_restore_directory | length > 0
           run_once: true
           delegate_to: localhost
           vars:
@@ -95,7 +95,6 @@
           northbound.ovn.ovsdb_backup:
             database: OVN_Northbound
             directory: "{{ __ovn_backups }}"
-            keep: 0
             timeout: 600
           register: __ovn_saved
           when:
@@ -138,5 +137,8 @@
     - name: Show the answer
       northbound.ovn.internal_answer:
         lines: >-
-          {{ __ovn_run | northbound.ovn.internal_plan('restore_answer', __ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost) }}
+          {{ __ovn_run
+             | northbound.ovn.internal_plan('restore_answer', __ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost, __ovn_all_new) }}
       run_once: true
+      vars:
+        __ovn_all_new: "{{ __ovn_staying | map('extract', hostvars) | map(attribute='__ovn_central_found.new', default=false) is all }}"

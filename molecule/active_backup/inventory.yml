@@ -9,6 +9,7 @@ all:
 
     ovn_databases_mode: active-backup
     ovn_databases_virtual_address: 10.212.0.100
+    ovn_accept_warnings: [pacemaker_without_fencing]
 
 lab:
   hosts:

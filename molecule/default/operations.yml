@@ -85,7 +85,7 @@
       ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
       loop:
         - {playbook: health, options: [--limit=ovn_central], refuses: OVN_Northbound}
-        - {playbook: deploy, refuses: Run northbound.ovn.restore}
+        - {playbook: deploy, refuses: There are backups on .* northbound.ovn.restore}
         - {playbook: restore, options: [--extra-vars=ovn_restore_confirm=true], changes: true}
       loop_control: {loop_var: run}
 

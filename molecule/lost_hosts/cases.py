@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import re
+from pathlib import Path
 
 import pytest
 from ansible_collections.northbound.ovn.tests.support.lab_site import CENTRAL, LabSite, eventually
@@ -151,6 +152,42 @@ def test_site_without_redundancy(site):
     assert "or that runs one of its workloads" in site.playbook("health")
     predicted = power_off_each(site, ["c1", *CHASSIS], attached=["h1", "h2"])
     assert predicted == {"c1": set(PROOFS), "h1": {"gateway"}, "h2": {"gateway"}, "h3": set()}
+
+
+def test_only_central_host_is_reinstalled(site):
+    site.module("c1", "network", **SHOP, wait="hv")
+    attach(site, "h1")
+    attach(site, "h2")
+    site.playbook("backup")
+    site.reinstall("c1")
+
+    answer = site.playbook("deploy", status=2)
+    assert "The workloads on h1, h2 would lose their network." in answer
+    assert "northbound.ovn.restore" in answer
+    assert "-e ovn_restore_confirm=true" in site.playbook("restore", status=2)
+    site.follow(site.playbook("restore -e ovn_restore_confirm=true", status=2))  # the CA is lost too
+    answer = site.playbook("restore -e ovn_restore_confirm=true")
+    assert has_traffic(site)
+    site.follow(answer)
+
+    # Old flows would carry the traffic even if the databases were empty.
+    site.shell("h1", "systemctl stop ovn-controller; ovs-ofctl del-flows br-int; systemctl start ovn-controller")
+    eventually(lambda: has_traffic(site))
+    site.wait_until_healthy()
+
+
+def test_fresh_start_after_lost_databases(site):
+    site.shell("c1", "systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb; rm -r /var/lib/ovn/*.db /var/backups/ovn")
+    assert "-e ovn_databases_start_empty=true" in site.playbook("deploy --limit c1", status=2)
+    assert has_traffic(site)
+
+    site.playbook("deploy -e ovn_databases_start_empty=true")
+    assert site.works("c1", PROOFS["backup"])
+    assert not list(Path.home().glob(f".local/state/northbound.ovn/backups/{site.prefix}-c1-????????"))
+    site.module("c1", "network", **SHOP, wait="hv")
+    attach(site, "h1")
+    attach(site, "h2")
+    eventually(lambda: has_traffic(site))
 
 
 def test_first_central_host_is_lost_with_the_only_ca(site):

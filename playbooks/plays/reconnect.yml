@@ -6,8 +6,28 @@
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
-  vars_files: [../vars/backups.yml]
+  vars_files: [../vars/hosts.yml, ../vars/backups.yml]
   tasks:
+    # If the CA was lost with the central hosts, the ovn_pki role has told the user to move the certificates aside.
+    - name: Find the hosts whose certificate was moved aside
+      ansible.builtin.command:
+        argv:
+          - sh
+          - -c
+          - test -e "$0" && ! test -e "$1"
+          - "{{ ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem') }}"
+          - "{{ ovn_tls_certificate | default('/etc/ovn/tls/cert.pem') }}"
+        expand_argument_vars: false
+      register: __ovn_uncertified
+      changed_when: false # it only reads
+      failed_when: false
+      when: ovn_tls | default(true) | bool and not ansible_check_mode
+
+    - name: Issue certificates of the new CA
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_pki
+      when: __ovn_uncertified.rc | default(1) == 0
+
     - name: Restart the relays
       ansible.builtin.include_tasks: ../tasks/restart_relay.yml
       when: "'ovn_sb_relay' in group_names"

@@ -103,16 +103,24 @@
   become: true
   gather_facts: false
   any_errors_fatal: true
-  vars_files: [../vars/upgrade.yml]
+  vars_files: [../vars/upgrade.yml, ../vars/backups.yml]
   tasks:
     - name: Back up the databases
       block:
         - name: Back up the databases
           northbound.ovn.ovsdb_backup:
             database: "{{ item }}"
-            directory: "{{ ovn_databases_backup_directory | default(omit) }}"
+            directory: "{{ __ovn_backups }}"
             timeout: 600
           loop: [OVN_Northbound, OVN_Southbound]
+          register: __ovn_backup
+
+        - name: Copy the backups to the control node
+          ansible.builtin.include_tasks: ../tasks/copy_backups.yml
+          vars:
+            __ovn_files_to_copy: "{{ __ovn_backup.results | map(attribute='file') | list }}"
+            __ovn_hosts_to_copy_to: []
+          when: __ovn_fetch_directories | length > 0
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: ../tasks/stopped.yml

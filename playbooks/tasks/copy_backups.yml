@@ -1,5 +1,6 @@
 ---
-# Copies the backups `__ovn_files` of this host, and their checksums, to the controller and to other hosts. Only their owner can read them.
+# Copies the backups `__ovn_files_to_copy` of this host, and their checksums, to the control node and to `__ovn_hosts_to_copy_to`. Only their owner can read
+# them. It needs vars/backups.yml.
 - name: Create a temporary directory on the control node
   ansible.builtin.tempfile:
     state: directory
@@ -19,39 +20,39 @@
         dest: "{{ __ovn_temporary.path }}/"
         flat: true
       changed_when: false
-      loop: "{{ __ovn_files | product(['', '.sha256']) }}"
+      loop: "{{ __ovn_files_to_copy | product(['', '.sha256']) }}"
       loop_control:
         label: "{{ item.0 }}{{ item.1 }}"
 
-    - name: Check whether the directory for copies on the control node exists
-      ansible.builtin.stat:
-        path: "{{ __ovn_fetch_directory }}"
-      register: __ovn_kept_directory
-      when: ovn_backup_fetch is defined
-      delegate_to: localhost
-      vars: *control_node
-
+    # Unlike the file module, this leaves an existing directory as it is.
     - name: Create the directory for copies on the control node
-      ansible.builtin.file:
-        path: "{{ __ovn_fetch_directory }}"
-        state: directory
-        mode: "0700"
-      when:
-        - ovn_backup_fetch is defined
-        - not __ovn_kept_directory.stat.exists
+      ansible.builtin.command:
+        argv: [mkdir, -p, -m, "0700", "{{ item }}"]
+        creates: "{{ item }}"
+      loop: "{{ __ovn_fetch_directories }}"
       delegate_to: localhost
       vars: *control_node
 
     - name: Keep copies on the control node
       ansible.builtin.copy:
-        src: "{{ __ovn_temporary.path }}/{{ item.0 | basename }}{{ item.1 }}"
-        dest: "{{ __ovn_fetch_directory }}/"
+        src: "{{ __ovn_temporary.path }}/{{ __ovn_copy.1 | basename }}{{ __ovn_copy.2 }}"
+        dest: "{{ __ovn_copy.0 }}/"
         mode: "0600"
       diff: false
-      loop: "{{ __ovn_files | product(['.sha256', '']) }}"
+      loop: "{{ __ovn_fetch_directories | product(__ovn_files_to_copy, ['.sha256', '']) }}"
       loop_control:
-        label: "{{ item.0 | basename }}{{ item.1 }}"
-      when: ovn_backup_fetch is defined
+        loop_var: __ovn_copy
+        label: "{{ __ovn_copy.1 | basename }}{{ __ovn_copy.2 }}"
+      delegate_to: localhost
+      vars: *control_node
+
+    - name: Delete old copies in the site's directory on the control node
+      ansible.builtin.file:
+        path: "{{ item | join }}"
+        state: absent
+      loop: "{{ __ovn_site_directory | northbound.ovn.internal_plan('surplus_copies', ovn_databases_backup_keep | default(none)) | product(['', '.sha256']) }}"
+      loop_control:
+        label: "{{ item | join | basename }}"
       delegate_to: localhost
       vars: *control_node
 
@@ -60,7 +61,7 @@
         path: "{{ __ovn_backups }}"
         state: directory
         mode: "0700"
-      loop: "{{ __ovn_copies }}"
+      loop: "{{ __ovn_hosts_to_copy_to }}"
       delegate_to: "{{ item }}"
 
     - name: Copy the backups to other hosts
@@ -69,7 +70,7 @@
         dest: "{{ __ovn_backups }}/"
         mode: "0600"
       diff: false
-      loop: "{{ __ovn_copies | product(__ovn_files, ['.sha256', '']) }}"
+      loop: "{{ __ovn_hosts_to_copy_to | product(__ovn_files_to_copy, ['.sha256', '']) }}"
       loop_control:
         label: "{{ item.0 }}: {{ item.1 | basename }}{{ item.2 }}"
       delegate_to: "{{ item.0 }}"

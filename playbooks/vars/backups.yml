@@ -6,13 +6,18 @@ __ovn_serving: "{{ __ovn_members | northbound.ovn.internal_plan('serving_hosts')
 
 # For backup.yml: the hosts of databases, and the targets of the copies. A relative directory is relative to the current directory, not to the playbook.
 __ovn_servers: "ovn_central{{ ':ovn_interconnect' if 'ovn_interconnect' in groups }}"
-__ovn_fetch_directory: "{{ ovn_backup_fetch | expanduser | realpath }}"
+__ovn_fetch_directories: "{{ ([__ovn_site_directory] + ([ovn_backup_fetch | expanduser | realpath] if ovn_backup_fetch is defined else [])) | select | list }}"
 __ovn_copies: "{{ query('ansible.builtin.inventory_hostnames', ovn_backup_copy) if ovn_backup_copy | default('') else [] }}"
 
-# For restore.yml: the newest backups, by host.
+# The control node's directory for the copies of a site with one central host; otherwise empty. It needs the addresses of that host.
+__ovn_site_directory: >-
+  {{ groups['ovn_central'] | northbound.ovn.internal_plan('copy_directory', hostvars) if groups['ovn_central'][0] in ansible_play_hosts else '' }}
+
+# For restore.yml: the directory on the control node, and the newest backups, by host.
+__ovn_restore_directory: "{{ ovn_restore_from | expanduser | realpath if ovn_restore_from is defined else __ovn_site_directory }}"
 __ovn_backups_found: >-
   {{ dict(ansible_play_hosts | zip(ansible_play_hosts | map('extract', hostvars, ['__ovn_kept', 'newest'])))
-     | combine({'localhost': __ovn_fetched.newest} if ovn_restore_from is defined else {}) }}
+     | combine({'control-node': __ovn_fetched.newest} if __ovn_restore_directory else {}) }}
 
 # For restore.yml and recover_quorum.yml: the hosts that are lost for good, the other central hosts, and a pattern for these.
 __ovn_lost: "{{ query('ansible.builtin.inventory_hostnames', ovn_host) if ovn_host | default('') else [] }}"

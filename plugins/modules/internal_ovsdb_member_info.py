@@ -41,6 +41,9 @@ options:
     description: Also check the files with which each running server would restart. This can take seconds.
     type: bool
     default: false
+  backup_directory:
+    description: Also report whether this directory contains a backup of each database.
+    type: path
   data_directory:
     description: Directory of the database files.
     type: path
@@ -100,6 +103,13 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.unit im
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
 
+def has_backup(name: str, directory: str) -> bool:
+    """Whether a directory contains a backup of a database."""
+    from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.backup import backup_files
+
+    return bool(backup_files(name, directory))
+
+
 def look(module: AnsibleModule) -> dict[str, Any]:
     """The members of this host, and which of the addresses it does not have.
 
@@ -126,6 +136,8 @@ def look(module: AnsibleModule) -> dict[str, Any]:
             member["tls_problem"] = tls_problem(module.run_command, member["unit"]) if member["unit"] else ""
         member["listeners"] = active_listeners(db.control, db.socket) if member["running"] else None
         member["has_listeners_file"] = os.path.exists(db.listeners_file)
+        if params["backup_directory"]:
+            member["has_backup"] = has_backup(name, params["backup_directory"])
         # The other members can never again reach a Raft address that the host has lost.
         member["stranded"] = bool(member["address"]) and is_foreign(split_remote(member["address"])[0])
     return {
@@ -149,6 +161,7 @@ def main() -> None:
             "timeout": {"type": "int", "default": 0},
             "logs": {"type": "bool", "default": False},
             "files": {"type": "bool", "default": False},
+            "backup_directory": {"type": "path"},
             "data_directory": {"type": "path", "default": "/var/lib/ovn"},
             "run_directory": {"type": "path", "default": "/var/run/ovn"},
         },

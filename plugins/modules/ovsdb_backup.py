@@ -34,8 +34,10 @@ options:
       - Number of backups of this database to keep. Older ones are removed after the new backup is complete. V(0) keeps
         all.
       - Damaged backups are not counted and not removed.
+      - The timer of the P(northbound.ovn.ovn_databases#role) role removes old backups from its own directory, so you
+        need this option only for other directories.
     type: int
-    default: 7
+    default: 0
   force:
     description: Make a backup even if the newest one has the same content.
     type: bool
@@ -70,6 +72,7 @@ EXAMPLES = r"""
 - name: Back up the Northbound database and keep the last 30 backups
   northbound.ovn.ovsdb_backup:
     database: OVN_Northbound
+    directory: /srv/backups/ovn
     keep: 30
 """
 
@@ -260,7 +263,7 @@ def main() -> None:
         argument_spec={
             **SERVER_SPEC,
             "directory": {"type": "path", "default": "/var/backups/ovn"},
-            "keep": {"type": "int", "default": 7},
+            "keep": {"type": "int", "default": 0},
             "force": {"type": "bool", "default": False},
             "timeout": {"type": "int", "default": 60},
         },

@@ -18,9 +18,6 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.dat
 Found = Mapping[str, Mapping[str, Any]]  # the result of internal_central_info or internal_deployment_info, by host
 
 _SHOWN = 20  # hosts
-# By mode, the databases that only the playbook restore can recreate. Clients refill a standalone Southbound, but reject
-# a new cluster.
-_RESTORED = {"raft": ("OVN_Northbound", "OVN_Southbound"), "standalone": ("OVN_Northbound",)}
 
 
 def chassis_differences(found: Found) -> dict[str, Any]:
@@ -57,22 +54,16 @@ def central_differences(
             notes.append("The databases or ovn-northd need attention.")
         else:
             notes += plan["notes"]
-    needs_backup = backup and reaches_all and not any(result["backed_up"] for result in found.values())
+    lacks_backup = backup and reaches_all and not any(result["backed_up"] for result in found.values())
+    if lacks_backup and not deploy:
+        deploy = True
+        notes.append("The databases have no backup.")
     return {
         "deploy": deploy,
         "firewall": _needing(found, "firewall"),
         "first": all(result["new"] for result in found.values()),
-        # The first host has created the cluster, and leads it. A leader does not respond while it writes a backup.
-        "backup": (hosts[1:3] or hosts) if needs_backup else [],
         "notes": notes,
-        "refusals": list(_lost(found, mode)) if reaches_all else [],
     }
-
-
-def lost_databases(found: Found, mode: str) -> dict[str, Any]:
-    """Refuse to replace lost databases with empty ones. The ovn_databases role calls this without `deploy`."""
-    of_members = {host: result for host, result in found.items() if result}  # the play can have other hosts
-    return {"refusals": list(_lost(of_members, mode))}
 
 
 def _may_differ(found: Found) -> bool:
@@ -80,21 +71,6 @@ def _may_differ(found: Found) -> bool:
     if any(result["differences"] is None for result in found.values()):
         return True
     return bool(_needing(found, "certificate") or _needing(found, "central"))
-
-
-def _lost(found: Found, mode: str) -> Iterator[str]:
-    """Refuse to replace the lost databases of deployed hosts with empty ones while there are backups."""
-    with_backups = [host for host, result in found.items() if result["backed_up"] and not result["new"]]
-    if not with_backups:
-        return
-    for database in _RESTORED.get(mode, ()):
-        members = [result["members"][database] for result in found.values() if database in result["members"]]
-        if members and not any(member["running"] or member["storage"] != "none" for member in members):
-            yield (
-                f"{database}: all central hosts have lost its file, but there are backups on "
-                f"{', '.join(with_backups)}. Run northbound.ovn.restore. To start with an empty network instead, "
-                "run northbound.ovn.remove first."
-            )
 
 
 def _has_work(plan: Mapping[str, Any]) -> bool:

@@ -12,6 +12,9 @@ ovn_databases_listen_addresses: ["{{ ovn_databases_virtual_address if ovn_databa
 # Set absent for one host in the inventory to remove its members from the clusters.
 ovn_databases_state: present
 
+# Set it for one run, with -e, to replace lost databases with empty ones.
+ovn_databases_start_empty: false
+
 # TLS is the default. Plain TCP has no authentication.
 ovn_databases_tls: "{{ ovn_tls | default(true) | bool }}"
 ovn_databases_private_key: "{{ ovn_tls_private_key | default('/etc/ovn/tls/key.pem') }}"
@@ -29,5 +32,5 @@ ovn_databases_inactivity_probe: 60000
 # A systemd timer backs up both databases on every host that does not lead them. For the schedule see systemd.time(7).
 ovn_databases_backup: true
 ovn_databases_backup_schedule: daily
-ovn_databases_backup_keep: 7
+ovn_databases_backup_keep: null # a number of backups; without one, they reach back eight weeks
 ovn_databases_backup_directory: /var/backups/ovn

@@ -1,12 +1,13 @@
 #!/bin/sh
-# usage: ovn-backup.sh DATABASE DIRECTORY KEEP
+# usage: ovn-backup.sh DATABASE DIRECTORY [KEEP]
 #
 # Backs up a database of this host to DATABASE-TIME.db.gz and a checksum file, in the format of the module northbound.ovn.ovsdb_backup.
-# Unlike the module, it writes a backup on each run. The newest KEEP backups are kept; damaged ones are neither counted nor removed.
+# Unlike the module, it writes a backup on each run.
+# It keeps the newest KEEP backups, or all for 0. Without a number, it keeps eight weeks. Damaged backups are neither counted nor removed.
 # The leader of a cluster makes no backup, because a server does not respond while it writes a large database.
 set -eu
 umask 077
-database=$1 directory=$2 keep=$3
+database=$1 directory=$2 keep=${3-}
 case $database in
     OVN_Northbound) server=${OVN_RUNDIR:-/run/ovn}/ovnnb_db ;;
     OVN_Southbound) server=${OVN_RUNDIR:-/run/ovn}/ovnsb_db ;;
@@ -63,12 +64,28 @@ mv "$file.sha256" "$file" ..
 cd ..
 echo "$directory/$file"
 
-[ "$keep" -gt 0 ] || exit 0
-set --
-for old in "$database"-*Z.db.gz; do
-    ! sha256sum --status --check "$old.sha256" 2>/dev/null || set -- "$@" "$old"
+# Days are counted instead of measured, so neither a wrong clock nor a long shutdown deletes the history. backup_copies.py has the same rule.
+case $keep in
+    "" | *[!0-9]*) newest=14 days=57 ;;
+    *[1-9]*) newest=$keep days=0 ;;
+    *) exit 0 ;;
+esac
+set -- # the intact backups, the newest first
+for old in "$database"-[0-9]*T[0-9]*Z.db.gz; do
+    ! sha256sum --status --check "$old.sha256" 2>/dev/null || set -- "$old" "$@"
 done
-while [ $# -gt "$keep" ]; do
-    rm "$1" "$1.sha256"
+while [ $# -gt 0 ]; do
+    old=$1
     shift
+    previous=${1-}
+    is_kept=false
+    if [ "$newest" -gt 0 ]; then
+        is_kept=true
+        newest=$((newest - 1))
+    fi
+    if [ "$days" -gt 0 ] && [ "${old%T*}" != "${previous%T*}" ]; then # the first backup of its day
+        is_kept=true
+        days=$((days - 1))
+    fi
+    $is_kept || rm "$old" "$old.sha256"
 done

@@ -63,6 +63,12 @@ argument_specs:
           - Whether the role may replace the TLS listeners of a running server with plain TCP. The C(convert) playbook sets this variable.
         type: bool
         default: false
+      ovn_databases_start_empty:
+        description:
+          - Whether the role may create empty databases although a chassis has workloads or the lost databases have backups. All workloads lose their network
+            until you apply it again. Set it for one run, with C(-e).
+        type: bool
+        default: false
       ovn_databases_rbac:
         description:
           - Whether clients on Southbound port 6642 get the V(ovn-controller) RBAC role, which limits what a chassis can write. Port 16642, which
@@ -83,7 +89,7 @@ argument_specs:
       ovn_databases_backup:
         description:
           - Whether a systemd timer on the hosts backs up both databases, independently of Ansible. The files use the same format as
-            M(northbound.ovn.ovsdb_backup).
+            M(northbound.ovn.ovsdb_backup). If no host has a backup, the role takes the first one.
           - In a cluster of several hosts, the leader skips the backup, because a server does not respond while it writes out a large database. In a cluster of
             three, two hosts take backups, so at least one backup survives the loss of a host.
         type: bool
@@ -93,9 +99,10 @@ argument_specs:
         type: str
         default: daily
       ovn_databases_backup_keep:
-        description: Number of backups to keep per database and host. V(0) keeps all backups.
+        description:
+          - Number of backups to keep per database and host. V(0) keeps all backups.
+          - If it is not set, the backups reach back eight weeks. The timer keeps the newest 14, and the first backup of each of the last 57 days that have one.
         type: int
-        default: 7
       ovn_databases_backup_directory:
         description: Directory in which the backups are stored.
         type: path

@@ -20,6 +20,15 @@
   ansible.builtin.import_tasks: install.yml
   tags: [ovn_databases_install]
 
+- name: Prepare the site for empty databases
+  ansible.builtin.include_tasks:
+    file: forget.yml
+    apply: {tags: [ovn_databases_configure]}
+  when:
+    - __ovn_databases_starts_empty
+    - __ovn_databases_lost.clients | length > 0 or __ovn_databases_lost.retires_copies
+  tags: [ovn_databases_configure]
+
 - name: Configure the members of the databases
   ansible.builtin.import_tasks: configure.yml
   tags: [ovn_databases_configure]
@@ -45,3 +54,7 @@
     - not ansible_check_mode
     - ovn_databases_state == 'present'
   tags: [ovn_databases_verify]
+
+- name: Back up databases that have no backup
+  ansible.builtin.import_tasks: first_backup.yml
+  tags: [ovn_databases_backup]

@@ -3,6 +3,7 @@
   northbound.ovn.internal_ovsdb_member_info:
     databases: "{{ __ovn_databases_databases | map(attribute='name') }}"
     addresses: "{{ [ovn_databases_address] + ovn_databases_listen_addresses | difference([ovn_databases_virtual_address]) }}"
+    backup_directory: "{{ ovn_databases_backup_directory }}"
   register: __ovn_databases_found
 
 # The running process counts: a run that was interrupted before the restart has left new settings unused.
@@ -37,7 +38,11 @@
     file: empty.yml
     apply:
       tags: [always]
-  when:
-    - __ovn_databases_plan.creates_empty
-    - __ovn_databases_group == 'ovn_central'
-    - __ovn_databases_sources is undefined
+  when: __ovn_databases_starts_empty
+
+- name: Check the fencing of the Pacemaker cluster
+  ansible.builtin.include_tasks:
+    file: fencing.yml
+    apply:
+      tags: [always]
+  when: __ovn_databases_pair

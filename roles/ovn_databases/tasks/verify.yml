@@ -32,5 +32,9 @@
       {{ [] if __ovn_databases_verified.members.values() | selectattr('replication', 'eq', 'replicating') | list
          else [ovn_databases_listen_addresses | first] | northbound.ovn.internal_remotes(__ovn_databases_databases | map(attribute='ports') | flatten) }}
   register: __ovn_databases_tls
-  failed_when: __ovn_databases_tls is failed or __ovn_databases_tls.problems | length > 0
   when: ovn_databases_tls | bool
+
+- name: Report the problems of the certificates
+  ansible.builtin.fail:
+    msg: "{{ (['The database servers do not present a valid certificate.'] + __ovn_databases_tls.problems) | join('\n') }}"
+  when: __ovn_databases_tls.problems | default([]) | length > 0

@@ -94,6 +94,11 @@ __ovn_databases_agent_options:
   sb_master_protocol: "{{ ovn_databases_tls | bool | ternary('ssl', 'tcp') }}"
 
 __ovn_databases_backs_up: "{{ ovn_databases_backup | bool and ovn_databases_state == 'present' }}"
+__ovn_databases_copies: "{{ groups['ovn_central'] | northbound.ovn.internal_plan('copy_directory', hostvars) }}"
+
+# Whether the plan creates a database without content. The ovn_interconnect role and the restore have their own checks.
+__ovn_databases_starts_empty: >-
+  {{ __ovn_databases_plan.creates_empty | length > 0 and __ovn_databases_group == 'ovn_central' and __ovn_databases_sources is undefined }}
 
 # The hosts of the group, in the order of the inventory, which all hosts' common plan needs:
 # those that leave, those that should have a member, and those that this run reaches.
@@ -145,6 +150,8 @@ __ovn_databases_rules:
     message: "serial: with ovn_databases_mode active-backup, both hosts must run together. Remove serial from this play."
   - holds: "{{ ovn_firewall_refuse | default('unlisted') in ['chassis', 'unlisted', 'nobody'] }}"
     message: ovn_firewall_refuse is '{{ ovn_firewall_refuse | default('') }}', but must be one of chassis, unlisted and nobody.
+  - holds: "{{ ovn_databases_backup_keep | default(0, true) | int(-1) >= 0 }}"
+    message: ovn_databases_backup_keep must be a number of backups, or 0 to keep all. Omit it to keep the backups of eight weeks.
   - holds: "{{ ovn_databases_listen_addresses | length > 0 }}"
     message: >-
       ovn_databases_listen_addresses is empty, so no client could reach the databases. Add at least one address of the host.

@@ -9,9 +9,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from typing import Any, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._base.extra_vars import extra_vars_text
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import counted
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.daemon_columns import OWNERS
 
+from .backup_copies import ALL_SITES
 from .recovery import Member, refuse_next_deploy, refuse_unreachable, serves
 
 Backup = Mapping[str, Any]
@@ -47,10 +49,7 @@ def restore(
         return result
     host = max(backups, key=lambda name: backups[name]["time"], default=None)  # the first of equals
     if host is None and database not in OWNERS:
-        result["refusals"].append(
-            f"{database}: no intact backup found for the requested time. "
-            "Set ovn_restore_from to use one from the control node."
-        )
+        result["refusals"].append(_no_backup(database, is_running=bool(serving)))
         return result
     if now and host and now["content"] == backups[host]["content"]:
         result["notes"].append(f"{running}, with the same content as {host}:{backups[host]['file']}.")
@@ -61,6 +60,20 @@ def restore(
         result["source"] = source
         result["losses"].append(_loss(database, seen, host, backups.get(host or ""), now, serving))
     return result
+
+
+def _no_backup(database: str, is_running: bool) -> str:
+    text = (
+        f"{database}: no intact backup found for the requested time. "
+        "Set ovn_restore_from to use a directory on the control node."
+    )
+    if database != "OVN_Northbound" or is_running:
+        return text
+    return (
+        f"{text} If the central host had another address, or another user made the backups, look in {ALL_SITES}. "
+        f"Without any backup, run deploy with {extra_vars_text(ovn_databases_start_empty='true')}, "
+        "and then apply all your networks again."
+    )
 
 
 def _advice_for_running(database: str) -> str:
@@ -104,6 +117,8 @@ def _loss(
     for name, member in seen.items():
         if member["content"]:
             sentences.append(f"{name} still has its file; start the server to keep all changes.")
+    if database == "OVN_Northbound" and not _rows(backup, "Logical_Switch"):
+        sentences.append("The backup has no switches, so you will have to apply all your networks again.")
     return " ".join([*sentences, becomes])
 
 

@@ -60,10 +60,13 @@ def _backup_line(host: str, backup: Result, check: bool) -> str:
     return line
 
 
-def restore_answer(run: Result, plan: Result, saved: Result, central: Sequence[str], lost: Sequence[str]) -> list[str]:
+def restore_answer(
+    run: Result, plan: Result, saved: Result, central: Sequence[str], lost: Sequence[str], is_reinstalled: bool = False
+) -> list[str]:
     """Name the backup from which each database was restored.
 
     :param saved: the result of the backup of the Northbound before a rollback.
+    :param is_reinstalled: whether all central hosts were new, so that they may have a new CA.
     """
     operation = OperationRun(**run)
     previous = []
@@ -82,7 +85,10 @@ def restore_answer(run: Result, plan: Result, saved: Result, central: Sequence[s
     lines = [_restored_line(database, source) for database, source in plan["source"].items()]
     if not lines:
         lines.append("No database needs to be restored.")
-    return [*lines, *plan["notes"], *previous, *_after_recreation(operation, lost)]
+    lines += [*plan["notes"], *previous]
+    if is_reinstalled:
+        lines += ["The central hosts are new. Complete their deployment:", f"  Run  {playbook_command('deploy')}"]
+    return [*lines, *_after_recreation(operation, lost)]
 
 
 def _restored_line(database: str, source: Result) -> str:

@@ -5,12 +5,15 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import subprocess
 from collections.abc import Iterator
+from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.backup_copies import surplus_copies
 from ansible_collections.northbound.ovn.tests.support.database_host import DB, DatabaseHost, cluster, standalone
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, program, schemas
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
@@ -27,10 +30,12 @@ def _host(directory: Path) -> Iterator[DatabaseHost]:
     host.stop()
 
 
-def back_up(host: DatabaseHost, keep: int = 7) -> subprocess.CompletedProcess[str]:
+def back_up(host: DatabaseHost, keep: int | None = None) -> subprocess.CompletedProcess[str]:
     """Run the script as its systemd unit does."""
     environment = {**os.environ, "OVN_RUNDIR": str(host.directory)}
-    command = ["sh", str(SCRIPT), DB, str(host.directory / "kept"), str(keep)]
+    command = ["sh", str(SCRIPT), DB, str(host.directory / "kept")]
+    if keep is not None:
+        command.append(str(keep))
     return subprocess.run(
         command, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT, check=False
     )
@@ -65,6 +70,35 @@ def test_script_and_module_share_their_backups(host: DatabaseHost) -> None:
     assert [path in files(host) for path in (first, second)] == [False, True]
     assert len(files(host)) == 3
     assert len(os.listdir(kept)) == 6
+
+
+def write_history(kept: Path, times: list[str]) -> list[Path]:
+    """Write files with the names and checksums of backups."""
+    kept.mkdir()
+    history = [kept / f"{DB}-{time}Z.db.gz" for time in times]
+    for file in history:
+        file.touch()
+        Path(f"{file}.sha256").write_text(f"{hashlib.sha256().hexdigest()}  {file.name}\n")
+    return history
+
+
+@pytest.mark.parametrize("keep", [None, 0, 30])
+def test_retention(host: DatabaseHost, keep: int | None) -> None:
+    """Seventy daily backups of long ago, twenty manual ones on the last of these days, and one of today."""
+    days = [f"{date(2026, 1, 1) + timedelta(days=number):%Y%m%d}" for number in range(70)]
+    times = [f"{day}T003000" for day in days] + [f"{days[-1]}T12{minute:02}00" for minute in range(20)]
+    kept = host.directory / "kept"
+    history = write_history(kept, times)
+    history.append(Path(host.module("ovsdb_backup", directory=str(kept))["file"]))
+    assert files(host) == history
+    on_control_node = set(history) - set(map(Path, surplus_copies(str(kept), keep)))
+    history[-1].unlink()  # the next run takes its place
+
+    done = back_up(host, keep)
+    assert done.returncode == 0, done.stderr
+    expected = {None: history[14:70] + history[-14:-1], 0: history[:-1], 30: history[-30:-1]}[keep]
+    assert files(host)[:-1] == expected
+    assert on_control_node == {*expected, history[-1]}
 
 
 def test_owner_of_the_directory_cannot_redirect_a_backup(host: DatabaseHost, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -89,7 +89,8 @@ def test_serial_adds_no_member() -> None:
     ("found", "is_new_site", "creates_empty"),
     [
         (member(), True, True),
-        (member("standalone"), True, False),  # as the package leaves it
+        (member("standalone"), True, True),  # as the package leaves it
+        (member(has_listeners_file=True), False, True),
         (member("standalone", content=True), False, False),
         (member("standalone", has_listeners_file=True), False, False),
         (member("standalone", listeners=[{"targets": ["ptcp:6641"]}]), False, False),
@@ -98,7 +99,18 @@ def test_serial_adds_no_member() -> None:
 )
 def test_only_a_site_without_clients_is_new(found: dict[str, Any], is_new_site: bool, creates_empty: bool) -> None:
     planned = cluster_plan({DB: addresses("c1")}, "raft", {"c1": {DB: found}})
-    assert (planned["is_new_site"], planned["creates_empty"]) == (is_new_site, creates_empty)
+    assert (planned["is_new_site"], DB in planned["creates_empty"]) == (is_new_site, creates_empty)
+
+
+def test_first_backup_needs_the_answers_of_all_hosts() -> None:
+    def without_backup(found: dict[str, Any]) -> list[str]:
+        return cluster_plan({DB: addresses("c1", "c2", "c3")}, "raft", found)["without_backup"]
+
+    found = {host: {DB: one} for host, one in cluster("c1", "c2", "c3").items()}
+    assert without_backup(found) == [DB]
+    assert without_backup({"c1": found["c1"]}) == []
+    found["c3"][DB]["has_backup"] = True
+    assert without_backup(found) == []
 
 
 def cluster(*hosts: str) -> dict[str, dict[str, Any]]:

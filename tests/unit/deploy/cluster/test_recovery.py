@@ -132,7 +132,14 @@ def test_most_recent_backup_is_used() -> None:
     plan = restoration([member()] * 3, {"c1": backup("20260101"), "c2": backup("20260103"), "c3": backup("20260103")})
     assert plan["refusals"] == []
     assert plan["source"] == {NB: {"host": "c2", "contents": "/var/backups/ovn/20260103"}}
-    assert "not running. It returns to its state of 2 hours ago: c2:/var/backups/ovn/20260103" in plan["losses"][0]
+    assert "It returns to its state of 2 hours ago: c2:/var/backups/ovn/20260103" in plan["losses"][0]
+
+
+def test_empty_backup_is_named() -> None:
+    assert "has no switches" in restoration([member()] * 3, {"c1": backup("20260101")})["losses"][0]
+    assert (
+        "has no switches" not in restoration([member()] * 3, {"c1": backup("20260101", Logical_Switch=1)})["losses"][0]
+    )
 
 
 def test_backup_on_another_host() -> None:
@@ -174,7 +181,9 @@ def test_a_standalone_server_has_newer_data() -> None:
 
 
 def test_without_a_backup() -> None:
-    assert "no intact backup" in restoration([member()] * 3, {})["refusals"][0]
+    (refusal,) = restoration([member()] * 3, {})["refusals"]
+    assert "no intact backup" in refusal
+    assert "run deploy with -e ovn_databases_start_empty=true" in refusal
     plan = restoration([member()] * 3, {"c1": None}, SB)
     assert plan["source"] == {SB: {"host": None, "contents": None}}
     assert "ovn-northd and ovn-controller fill it" in plan["losses"][0]

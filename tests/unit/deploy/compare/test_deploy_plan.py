@@ -30,27 +30,20 @@ def plan(found, hosts=HOSTS, timer=10000, **options):
 
 
 def test_nothing_to_do():
-    assert plan(site()) == {"deploy": False, "firewall": [], "first": False, "backup": [], "notes": [], "refusals": []}
+    assert plan(site()) == {"deploy": False, "firewall": [], "first": False, "notes": []}
 
 
-def test_lost_database_is_not_created_empty():
-    def refusals(lost=HOSTS, reached=HOSTS, **other):
-        return plan(
-            {
-                host: {**site()[host], **({"members": {DB: member()}} if host in lost else {}), **other}
-                for host in reached
-            }
-        )["refusals"]
-
-    assert "there are backups on c1, c2, c3. Run northbound.ovn.restore" in refusals()[0]
-    assert (
-        refusals(new=True) == refusals(backed_up=False) == refusals(lost=["c1", "c2"]) == refusals(reached=["c1"]) == []
-    )
+def test_missing_backup_starts_the_roles():
+    found = {host: {**result, "backed_up": False} for host, result in site().items()}
+    assert (plan(found)["deploy"], plan(found)["notes"]) == (True, ["The databases have no backup."])
+    assert not plan(found, backup=False)["deploy"]
+    found["c2"]["backed_up"] = True
+    assert not plan(found)["deploy"]
 
 
 def test_limited_run_may_lack_the_leader():
     found = plan({"c2": {**site()["c2"], "backed_up": False}})
-    assert (found["deploy"], found["backup"], found["notes"]) == (False, [], ["Neither checked nor changed: c1, c3"])
+    assert (found["deploy"], found["notes"]) == (False, ["Neither checked nor changed: c1, c3"])
 
 
 @pytest.mark.parametrize(
@@ -88,9 +81,7 @@ def test_firewall_needs_no_other_role():
         "deploy": False,
         "firewall": ["c3"],
         "first": False,
-        "backup": [],
         "notes": ["c3: ufw is active"],
-        "refusals": [],
     }
 
 
@@ -103,13 +94,8 @@ def test_new_site():
         "deploy": True,
         "firewall": [],
         "first": True,
-        "backup": ["c2", "c3"],
         "notes": ["c1, c2, c3: new central hosts"],
-        "refusals": [],
     }
-    assert plan(found, backup=False)["backup"] == []
-    found["c1"]["backed_up"] = True  # a backup of the empty databases would be newer than this one
-    assert plan(found)["backup"] == []
 
 
 def test_many_chassis_give_few_lines():
