@@ -14,17 +14,16 @@ from ..._base.errors import TaskError
 from ..._base.program.run import Run, run_checked
 
 _BACKUPS = "OVN_*Z.db.gz"
-_TIMER = Path("/etc/systemd/system/ovn-backup@.timer")
 
 
 def recent_backups(directory: str, seconds: int) -> dict[str, Any]:
-    """Return each database's newest intact backup of the last seconds, and their timer if it is that new."""
+    """Return each database's newest intact backup of the last seconds."""
     newest: dict[str, Path] = {}
-    for path in [*sorted(Path(directory).glob(_BACKUPS), reverse=True), _TIMER]:
+    for path in sorted(Path(directory).glob(_BACKUPS), reverse=True):
         database = path.name.partition("-")[0]
         with suppress(FileNotFoundError):
             is_wanted = database not in newest and time.time() - path.stat().st_mtime <= seconds
-            if is_wanted and (path == _TIMER or _is_intact(path)):
+            if is_wanted and _is_intact(path):
                 newest[database] = path
     return {"files": [{"path": str(path)} for path in newest.values()]}
 
@@ -36,9 +35,10 @@ def _is_intact(backup: Path) -> bool:
 
 
 def pacemaker(run: Run) -> dict[str, Any]:
-    """Return the state of the cluster as XML."""
+    """Return the state of the cluster as XML, and its votes."""
     code, output, _error = run(["crm_mon", "--one-shot", "--output-as=xml"])
-    return {"rc": code, "stdout": output}
+    _code, quorum, _error = run(["corosync-quorumtool", "-s"])
+    return {"rc": code, "stdout": output, "quorum": quorum}
 
 
 def kubernetes(run: Run) -> dict[str, Any]:

@@ -13,7 +13,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.acceptance im
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Stopped
 
-_WITHOUT_FENCING = Diagnostic(
+WITHOUT_FENCING = Diagnostic(
     "pacemaker_without_fencing",
     "ovn_central",
     "Pacemaker has neither fencing nor a third vote. If the hosts lose contact, both servers become active, "
@@ -29,16 +29,17 @@ def fencing_check(status: str, quorum: str, accepted: Any) -> dict[str, list[str
     :param quorum: the output of `corosync-quorumtool -s`.
     :param accepted: ovn_accept_warnings.
     """
-    if _survives_partition(status, quorum):
+    if survives_partition(status, quorum):
         return {"refusals": []}
     try:
-        Acceptance(accepted, "ovn_accept_warnings").gate([_WITHOUT_FENCING])
+        Acceptance(accepted, "ovn_accept_warnings").gate([WITHOUT_FENCING])
     except Stopped as error:
         return {"refusals": error.message.splitlines()}
     return {"refusals": []}
 
 
-def _survives_partition(status: str, quorum: str) -> bool:
+def survives_partition(status: str, quorum: str) -> bool:
+    """Return whether only one host stays active if they lose contact. The arguments are those of `fencing_check`."""
     options = ElementTree.fromstring(status).find("summary/cluster_options")
     if options is None:
         return False

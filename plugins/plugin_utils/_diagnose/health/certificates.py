@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, playbook
 
-from .host_results import CertificateState, Validity
+from .host_results import CertificateState
 from .hosts import report_failures
 from .report import About, HealthReport
 from .site import CheckedSite
@@ -18,7 +18,7 @@ from .site import CheckedSite
 
 class _Remedy(NamedTuple):
     text: str
-    commands: Sequence[Command] = ()
+    commands: Sequence[Command]
 
 
 class _Purpose(NamedTuple):
@@ -33,6 +33,17 @@ class _Purpose(NamedTuple):
     if_provided: _Remedy
 
 
+_REPLACE = _Remedy("A deployment replaces the certificate.", [playbook("deploy")])
+_RENEW = _Remedy("A deployment renews it in the last third of its life.", [playbook("deploy")])
+_EXTEND_CA = _Remedy(
+    "If you have imported the CA, replace it with northbound.ovn.rotate_certificates "
+    "-e ovn_rotate_certificates_authority=true. Otherwise, a deployment extends it.",
+    [playbook("deploy")],
+)
+_PROVIDE_CA = _Remedy(
+    "Put a new CA certificate on every host as ca.pem.new, with new certificates, and activate them.",
+    [playbook("rotate_certificates")],
+)
 _TLS = _Purpose(
     "certificate",
     "New TLS connections of this host can fail.",
@@ -59,9 +70,9 @@ def check_certificates(report: HealthReport, site: CheckedSite) -> None:
         for host, certificate in certificates.ok.items():
             if certificate.problems:
                 _report_wrong_certificate(report, site, host, certificate, purpose)
-            elif certificate.validity:
-                _check_expiry(report, site, host, certificate.validity, purpose)
-                valid.append((certificate.validity.days_left, host))
+            elif certificate.days_left is not None:
+                _check_expiry(report, site, host, certificate.days_left, purpose)
+                valid.append((certificate.days_left, host))
             _check_ca_expiry(report, site, host, certificate)
     if valid:
         days_left, first = min(valid)
@@ -74,56 +85,30 @@ def _report_wrong_certificate(
     if host in site.reinstalled_hosts:
         return
     text = f"{'; '.join(certificate.problems)}. {purpose.effect}"
-    remedy = purpose.if_provided
-    if site.inventory.has_own_ca(host):
-        remedy = _Remedy("A deployment replaces the certificate.", [playbook("deploy")])
+    remedy = _REPLACE if site.inventory.has_own_ca(host) else purpose.if_provided
     report.problem(
         "certificate_invalid", About.CERTIFICATES, text, host, remedy=remedy.text, cause=True, commands=remedy.commands
     )
 
 
-def _check_expiry(report: HealthReport, site: CheckedSite, host: str, validity: Validity, purpose: _Purpose) -> None:
-    severity = site.thresholds.certificate_days.severity(validity.days_left)
+def _check_expiry(report: HealthReport, site: CheckedSite, host: str, days_left: int, purpose: _Purpose) -> None:
+    severity = site.thresholds.certificate_days.severity(days_left)
     if not severity:
         return
-    text = f"the {purpose.title} expires in {validity.days_left} days."
-    remedy = purpose.if_provided
-    if site.inventory.has_own_ca(host):
-        remedy = _renewal(validity, "ovn_pki_days", "certificate_days")
+    text = f"the {purpose.title} expires in {days_left} days."
+    remedy = _RENEW if site.inventory.has_own_ca(host) else purpose.if_provided
     report.add(
         severity, "certificate_expires", About.CERTIFICATES, text, host, remedy=remedy.text, commands=remedy.commands
     )
 
 
 def _check_ca_expiry(report: HealthReport, site: CheckedSite, host: str, certificate: CertificateState) -> None:
+    remedy = _EXTEND_CA if site.inventory.has_own_ca(host) else _PROVIDE_CA
     for signer in certificate.signers:
-        severity = site.thresholds.authority_days.severity(signer.validity.days_left)
-        if not severity:
-            continue
-        text = (
-            f"The CA '{signer.common_name}' expires in {signer.validity.days_left} days, and with it all certificates."
-        )
-        remedy = _Remedy(
-            "Put a new CA certificate on every host as ca.pem.new, with new certificates, and activate them.",
-            [playbook("rotate_certificates")],
-        )
-        if site.inventory.has_own_ca(host):
-            remedy = _renewal(signer.validity, "ovn_pki_ca_days", "authority_days")
-        report.add(severity, "ca_expires", About.CERTIFICATES, text, remedy=remedy.text, commands=remedy.commands)
-
-
-def _renewal(validity: Validity, lifetime: str, threshold: str) -> _Remedy:
-    """Return the remedy for a certificate that the ovn_pki role renews, which it does in the last third of its life.
-
-    :param lifetime: the role's variable for it, and `threshold` its key in ovn_health_limits.
-    """
-    if 2 * validity.days_left < validity.days_old:
-        return _Remedy("A deployment renews it.", [playbook("deploy")])
-    return _Remedy(
-        f"If this short lifetime is intended, lower {threshold} in ovn_health_limits. Otherwise, remove {lifetime} "
-        "from the inventory, and deploy.",
-        [playbook("deploy")],
-    )
+        severity = site.thresholds.authority_days.severity(signer.days_left)
+        if severity:
+            text = f"The CA '{signer.common_name}' expires in {signer.days_left} days, and with it all certificates."
+            report.add(severity, "ca_expires", About.CERTIFICATES, text, remedy=remedy.text, commands=remedy.commands)
 
 
 def check_ca_exists(report: HealthReport, site: CheckedSite) -> None:

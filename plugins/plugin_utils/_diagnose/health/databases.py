@@ -133,8 +133,6 @@ def _check_backups(report: HealthReport, site: CheckedSite, database: DatabaseSe
     for host in database.hosts:
         if host not in site.hosts.ok:  # it may have one
             return
-        if any(path.endswith(".timer") for path in site.backups.ok.get(host, ())):  # a new host has only the timer
-            return
         if host in site.backups.failed:
             report.unknown.append(f"the backups on {host} were not checked: {site.backups.failed[host].message}")
             return

@@ -88,25 +88,11 @@ class DaemonInfo(NamedTuple):
         )
 
 
-class Validity(NamedTuple):
-    """The days since a certificate became valid, and until it expires."""
-
-    days_old: int
-    days_left: int
-
-    @classmethod
-    def parse(cls, certificate: Result) -> Optional[Validity]:
-        """Read the days; `None` if the file is unreadable."""
-        if certificate["days_left"] is None:
-            return None
-        return cls(certificate["days_old"], certificate["days_left"])
-
-
 class SigningCa(NamedTuple):
     """A CA certificate that has signed the certificate of a host."""
 
     common_name: str
-    validity: Validity
+    days_left: int
 
 
 class CertificateState(NamedTuple):
@@ -116,7 +102,7 @@ class CertificateState(NamedTuple):
     """
 
     problems: list[str]
-    validity: Optional[Validity]
+    days_left: Optional[int]
     signers: list[SigningCa]
     authority: Optional[str]
     trusted: set[str]
@@ -128,13 +114,12 @@ class CertificateState(NamedTuple):
         signers = []
         for authority in result["authorities"]:
             if authority["fingerprint"] == result["authority"]:
-                validity = Validity(authority["days_old"], authority["days_left"])
-                signers.append(SigningCa(authority["common_name"], validity))
+                signers.append(SigningCa(authority["common_name"], authority["days_left"]))
         problems = [problem.partition(". ")[0].removesuffix(".") for problem in result["problems"]]
         trusted = {authority["fingerprint"] for authority in result["authorities"]}
         names = result.get("subject_alt_names", [])
         opens_northbound = bool(names) and f"DNS:{CHASSIS}" not in names
-        return cls(problems, Validity.parse(result), signers, result["authority"], trusted, opens_northbound)
+        return cls(problems, result["days_left"], signers, result["authority"], trusted, opens_northbound)
 
 
 class ChassisMtu(NamedTuple):

@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Optional
 
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.fencing import WITHOUT_FENCING
+
 from .report import About, HealthReport
 from .site import CheckedSite
 
@@ -56,9 +58,5 @@ def check_pacemaker(report: HealthReport, site: CheckedSite) -> None:
             remedy = f"{_CRM_MON}. Then run: crm_resource --cleanup."
             report.warning("pacemaker_action_failed", About.DATABASES, text, failure.node, remedy=remedy)
         if pacemaker.lacks_fencing:
-            text = (
-                "Pacemaker has no fencing: if the hosts lose contact, both databases become active, "
-                "and one loses its writes."
-            )
-            remedy = "Configure fencing."
-            report.problem("pacemaker_without_fencing", About.DATABASES, text, "ovn_central", remedy=remedy)
+            finding = WITHOUT_FENCING
+            report.problem(finding.code, About.DATABASES, finding.message, finding.object, remedy=finding.remedy)

@@ -11,6 +11,7 @@ from typing import NamedTuple, Optional
 from xml.etree import ElementTree
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import gave_up, quorum
+from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.cluster.fencing import survives_partition
 
 from .task_results import Result, TaskFailure
 
@@ -178,7 +179,7 @@ class PacemakerFailure(NamedTuple):
 
 
 class PacemakerState(NamedTuple):
-    """The output of crm_mon on one host."""
+    """The output of crm_mon and corosync-quorumtool on one host."""
 
     running: bool
     resting_nodes: Sequence[PacemakerNode] = ()
@@ -200,8 +201,7 @@ class PacemakerState(NamedTuple):
         for failure in status.iterfind("failures/failure"):
             if failure.get("op_key", "").startswith("ovn-databases"):
                 failures.append(PacemakerFailure(failure.get("node"), failure.get("task")))
-        options = status.find("summary/cluster_options")
-        lacks_fencing = options is not None and options.get("stonith-enabled") == "false"
+        lacks_fencing = not survives_partition(result["stdout"], result["quorum"])
         return cls(True, resting_nodes, failures, lacks_fencing)
 
 

@@ -140,8 +140,13 @@ FAILURE = '</nodes><failures><failure op_key="ovn-databases-server_monitor_10000
     ],
 )
 def test_health_of_pacemaker(old: str, new: str, finding: str | None) -> None:
-    lines = pacemaker_lines({"rc": 0, "stdout": CRM_MON.replace(old, new)})
+    lines = pacemaker_lines({"rc": 0, "stdout": CRM_MON.replace(old, new), "quorum": "Expected votes:   2"})
     assert [bool(re.match(str(finding), line)) for line in lines] == ([True] if finding else [])
+
+
+def test_third_vote_replaces_fencing() -> None:
+    status = CRM_MON.replace('stonith-enabled="true"', 'stonith-enabled="false"')
+    assert pacemaker_lines({"rc": 0, "stdout": status, "quorum": "Expected votes:   3"}) == []
 
 
 def test_stopped_pacemaker() -> None:

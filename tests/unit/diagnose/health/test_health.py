@@ -94,13 +94,12 @@ def daemons(host: str) -> Row:
 
 def site(names: Sequence[str] = tuple(CHASSIS)) -> dict[str, Row]:
     """Return the results for all hosts of a healthy deployment."""
-    authority = {"fingerprint": "f", "common_name": "OVN CA", "days_old": 4300, "days_left": 3000}
+    authority = {"fingerprint": "f", "common_name": "OVN CA", "days_left": 3000}
     hosts: dict[str, Row] = {
         host: {
             "daemons": daemons(host),
             "tls": {
                 "problems": [],
-                "days_old": 3350,
                 "days_left": 300,
                 "authority": "f",
                 "authorities": [dict(authority)],
@@ -260,10 +259,10 @@ def test_site_without_a_ca() -> None:
 @pytest.mark.parametrize(
     ("path", "value", "mode", "says"),
     [
-        ("h1.tls.days_left", 20, "authority", "renews it. Run ansible-playbook northbound.ovn.deploy"),
+        ("h1.tls.days_left", 20, "authority", "its life. Run ansible-playbook northbound.ovn.deploy"),
         ("h1.tls.days_left", 20, "provided", "Run ansible-playbook northbound.ovn.rotate_certificates"),
         ("h1.tls.problems", ["It has expired."], "provided", "Put new files from your CA"),
-        ("h1.tls.authorities.0.days_left", 100, "authority", "renews it. Run ansible-playbook northbound.ovn.deploy"),
+        ("h1.tls.authorities.0.days_left", 100, "authority", "extends it. Run ansible-playbook northbound.ovn.deploy"),
         ("h1.tls.authorities.0.days_left", 100, "provided", "as ca.pem.new"),
     ],
 )
@@ -274,13 +273,6 @@ def test_remedy_depends_on_the_issuer(path: str, value: Any, mode: str, says: st
     hostvars["h1"]["ovn_pki_mode"] = mode
     (diagnostic,) = health(hostvars, CENTRAL, CHASSIS)["diagnostics"]
     assert says in diagnostic["remedy"]
-
-
-def test_short_certificate_that_no_run_renews_yet() -> None:
-    hosts = site()
-    hosts["h1"]["tls"].update(days_old=10, days_left=20)
-    (warning,) = report(hosts)["warnings"]
-    assert "remove ovn_pki_days" in warning["text"]
 
 
 def test_no_filter_is_intended() -> None:
