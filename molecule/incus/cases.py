@@ -181,15 +181,12 @@ def survives_a_reboot(site):
     eventually(lambda: incus_writes(site))
 
 
-def try_before_adopting(site, tls):
+def try_before_adopting(site):
     answer = site.playbook("take_over")
     (site.directory / "answer").write_text(answer)
     site.follow(answer)
-    if tls:
-        site.playbook(site.printed("health"))
-    else:
-        answer = site.playbook(site.printed("health"), 2)
-        assert re.findall(r"PROBLEM .*\[(\w+)\]", answer) == ["databases_without_tls"]
+    report = site.playbook(site.printed("health"), 2)  # Raft uses plain TCP in both layouts
+    assert re.findall(r"PROBLEM .*\[(\w+)\]", report) == ["databases_without_tls"]
     assert "unknown" not in site.playbook(f"overview {TRIAL}")
     site.playbook(f"explain {TRIAL} -e 'ovn_explain_from=peer ovn_explain_to=10.20.0.2 ovn_explain_fail=true'")
     site.playbook(f"backup {TRIAL}")
@@ -210,7 +207,7 @@ def test_tls_layout_as_of_incus_deploy(site):
 
 
 def test_tls_trial(site):
-    try_before_adopting(site, tls=True)
+    try_before_adopting(site)
 
 
 def test_tls_is_not_lost_by_mistake(site):
@@ -251,7 +248,7 @@ def test_tcp_layout_as_in_the_guide_of_incus(site):
 
 
 def test_tcp_trial(site):
-    try_before_adopting(site, tls=False)
+    try_before_adopting(site)
 
 
 def test_tcp_adoption(site):

@@ -30,7 +30,7 @@ def check_port_filters(report: HealthReport, site: CheckedSite) -> None:
 
 def check_databases_use_tls(report: HealthReport, site: CheckedSite) -> None:
     """Report the hosts whose servers accept writes or Raft messages from the network without a certificate."""
-    text = "the databases accept plain TCP, so any machine that reaches their ports can change every network."
+    text = "the databases accept plain TCP, for clients or Raft, so any machine that reaches them can change them."
     remedy = (
         "Set ovn_tls: true, run northbound.ovn.convert, and switch your other database clients to TLS. If you trust "
         "every such machine, add databases_without_tls to ovn_accept_warnings."
