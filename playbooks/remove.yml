@@ -223,6 +223,12 @@
         removes: "{{ __ovn_here.moved | first }}" # lets check mode predict the change
       when: __ovn_here.moved | length > 0
 
+    - name: Lift the hold on the packages
+      northbound.ovn.internal_packages:
+        step: hold
+        hold: false
+      when: __ovn_hold_record in __ovn_here.files
+
     - name: Remove the files that the roles have installed
       northbound.ovn.internal_installation:
         state: absent

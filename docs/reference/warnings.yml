@@ -563,6 +563,9 @@
       level: inform
       meaning: Workloads have a larger MTU than a host's tunnels carry.
       repeat: true
+    updates_waiting:
+      level: inform
+      meaning: The package lists have OVN or Open vSwitch updates, which only the `upgrade` playbook installs.
     wrong_vlan:
       level: inform
       meaning: A next hop responds in another VLAN.

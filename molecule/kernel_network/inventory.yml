@@ -10,7 +10,7 @@ all:
 
 ovn_central:
   hosts:
-    c1: {ansible_host: "{{ lab_prefix }}-c1", ovn_northd_test_programs: true}
+    c1: {ansible_host: "{{ lab_prefix }}-c1"}
 ovn_chassis:
   hosts:
     h3:

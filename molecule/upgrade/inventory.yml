@@ -5,7 +5,6 @@ all:
     lab_prefix: ovn-upgrade
     lab_suite: bookworm
     lab_net: "10.197"
-    ovn_northd_test_programs: true
 
 ovn_central:
   hosts:

@@ -9,7 +9,6 @@ all:
     ovn_controller_podman: true
     ovn_controller_docker: true
     ovn_controller_cni: true
-    ovn_northd_test_programs: true
 
 ovn_central:
   hosts:

@@ -1,7 +1,13 @@
 ---
 # Installs the offered packages of `__ovn_releases`, and restarts no daemon that forwards packets. `__ovn_installed` has the results for Open vSwitch and OVN.
-- name: Install the packages with the package manager of the host
-  ansible.builtin.include_tasks: upgrade_{{ __ovn_releases.manager | basename }}.yml
+- name: Install the packages, and keep them on hold
+  block:
+    - name: Install the packages with the package manager of the host
+      ansible.builtin.include_tasks: upgrade_{{ __ovn_releases.manager | basename }}.yml
+  always:
+    - name: Restore the hold on the packages
+      northbound.ovn.internal_packages:
+        step: hold
 
 # ovs-vswitchd of Open vSwitch 4 requires a socket unit, which systemd cannot start while ovsdb-server runs: a crashed ovs-vswitchd would stay down.
 # The job mode keeps ovs-vswitchd running. In the userspace datapath, packets wait until it has reconnected.

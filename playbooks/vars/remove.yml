@@ -55,7 +55,9 @@ __ovn_state_files:
   - /etc/ovn/tls/interconnect-ca.pem
   - "{{ ovn_metrics_directory | default('/var/lib/prometheus/node-exporter') }}/ovn.prom"
   - /run/northbound-ovn-reloads
+  - "{{ __ovn_hold_record }}"
   - /var/lib/northbound-ovn
+__ovn_hold_record: /var/lib/northbound-ovn/held-packages
 
 # The keys and certificates that the role ovn_pki has issued, also those from before and during a rotation.
 __ovn_certificates: >-

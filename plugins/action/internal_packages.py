@@ -22,6 +22,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.ansible_inter
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.screen import is_read_by_people
 
 _LONGEST_PAUSE = 10  # seconds between two attempts
+_VERSION_REPLACED = " If the sources have only newer versions than the installed OVN, run northbound.ovn.upgrade first."
 
 
 class _StillLocked(Exception):
@@ -67,7 +68,9 @@ class ActionModule(ActionBase):
             refusal = self._second_release(result["releases"])
             if refusal:
                 return {**result, "failed": True, "msg": refusal}
-            result.update(self._install(manager, result["missing"]))
+            result.update(self._install(manager, result["requests"]))
+            if result.get("unavailable") and result["requests"] != result["missing"]:
+                result["msg"] += _VERSION_REPLACED
         return result
 
     def _when_unlocked(self, run_module: Callable[[], dict[str, Any]]) -> dict[str, Any]:
@@ -130,7 +133,7 @@ class ActionModule(ActionBase):
         }
 
     def _install(self, manager: PackageManager, names: list[str]) -> dict[str, Any]:
-        """Install packages, if need be with the preset. After a failure it stays, for half-installed packages."""
+        """Install packages, if need be with the preset. It stays if packages may be half installed."""
         without_daemons = boolean(self._task.args.get("without_daemons", False))
         options = self._package_options(manager, names, without_daemons)
         if not without_daemons or self._task.check_mode:
@@ -139,7 +142,7 @@ class ActionModule(ActionBase):
         if added.get("failed"):
             return added
         installed = self._install_with_retry(manager, options)
-        if installed.get("failed"):
+        if installed.get("failed") and not installed.get("unavailable"):
             return installed
         removed = self._run_step("remove_preset")
         if removed.get("failed"):
@@ -163,7 +166,7 @@ class ActionModule(ActionBase):
             f"({'; '.join(reasons)}). {manager.sources_remedy(self._variables['inventory_hostname'])}, "
             "or install the packages yourself and set ovn_manage_packages: false."
         )
-        return {"failed": True, "msg": message}
+        return {"failed": True, "msg": message, "unavailable": True}
 
     def _refresh(self, manager: PackageManager, optional: bool) -> dict[str, Any]:
         call = manager.refresh_call(optional)

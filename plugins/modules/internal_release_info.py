@@ -73,6 +73,11 @@ dependencies:
   returned: with C(dnf)
   type: list
   elements: str
+unheld:
+  description: Packages whose hold an interrupted upgrade has not restored.
+  returned: success
+  type: list
+  elements: str
 needed:
   description: Bytes needed for the offered versions and for copies of the databases.
   returned: success
@@ -93,6 +98,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.ovs.daemons import daemons
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages import hold
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import PackageError
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.managers import host_manager
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import start
@@ -120,6 +126,7 @@ def releases(module: AnsibleModule) -> dict[str, Any]:
         "manager": manager.name,
         "changed": False,
         "daemons": daemons(module.run_command, params["run_directories"]),
+        "unheld": hold.plan(module.run_command, manager).add,
         "needed": offer["needed"] + COPIES * size_of(params["data_directory"]),
         "free": min(shutil.disk_usage(directory).free for directory in directories if os.path.isdir(directory)),
     }

@@ -9,6 +9,14 @@
   delegate_to: "{{ item }}"
   loop: [h1, h2]
 
+- name: Check that dnf does not install the update
+  ansible.builtin.shell: set -e; dnf --assumeyes upgrade >&2; rpm --query --all --queryformat='%{RELEASE}\n' 'ovn*'
+  register: lab_builds
+  changed_when: false # the hold prevents it
+  failed_when: lab_builds.stdout_lines | unique != ['1']
+  delegate_to: "{{ item }}"
+  loop: [h1, h2]
+
 - name: Install the update
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
   vars:

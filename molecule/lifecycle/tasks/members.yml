@@ -6,7 +6,7 @@
     executable: /bin/bash
     cmd: |
       set -o pipefail
-      if [ -d /run/openvswitch ]; then ovs-vsctl get Open_vSwitch . external_ids:ovn-remote | tr -d '"'; exit; fi
+      if [ -S /run/openvswitch/db.sock ]; then ovs-vsctl get Open_vSwitch . external_ids:ovn-remote | tr -d '"'; exit; fi
       for database in nb:OVN_Northbound sb:OVN_Southbound; do
         ovs-appctl -T 10 -t /run/ovn/ovn${database%:*}_db.ctl cluster/status ${database#*:} | sed -n 's/^    .* at \([^)]*\)).*/\1/p' | sort
       done

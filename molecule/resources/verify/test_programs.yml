@@ -1,5 +1,5 @@
 ---
-# With ovn_northd_test_programs, a central host that is not a chassis sends real packets, and runs no daemon for it.
+# A central host that is not a chassis sends real packets, and runs no daemon for it.
 - name: Send real packets in the sandbox
   northbound.ovn.reachability:
     answer_by: packets

@@ -151,6 +151,7 @@ INFORM = [
     "undone_change_repeated",
     "unknown_key",
     "unowned_rows_kept",
+    "updates_waiting",
     "uplink_crowded",
     "value_missing",
     "value_needs_other_release",

@@ -14,6 +14,8 @@ class DifferenceKind(Enum):
 
     ADDRESS_MISSING = "no interface has the address {subject}"
     PACKAGE_MISSING = "{subject} is not installed"
+    PACKAGE_NOT_HELD = "{subject} is not on hold"
+    PACKAGE_HELD = "{subject} is on hold"
 
     FILE_CONTENT = "{subject} differs"  # also a file that is missing, or must not exist
     FILE_MODE = "{subject} has the mode {detail}"

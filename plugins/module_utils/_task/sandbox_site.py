@@ -52,9 +52,9 @@ from .warning_module import warn
 
 _PACKAGES = {
     "ovn-controller": "ovn-host",
-    "ovs-vswitchd": "openvswitch-switch (Debian, Ubuntu) or openvswitch (Fedora, RHEL)",
+    "ovs-vswitchd": "openvswitch-switch (Debian, Ubuntu), openvswitch (Fedora), or openvswitch3.5 (RHEL)",
 }
-_BY_DEPLOY = ", or deploy with ovn_northd_test_programs: true"
+_BY_DEPLOY = "; on central hosts, deploy installs it unless ovn_northd_test_programs is false"
 _ROUTERS = Select("Logical_Router", (), ("name", "options"))
 _PORTS = Select("Logical_Switch_Port", (), ("_uuid",))
 MOST_PORTS = 2000  # the sandbox of a larger slice needs minutes and gigabytes

@@ -29,7 +29,9 @@ _INVENTORY = "inventory.yml"
 # With the programs for the sandbox, which sends real packets.
 _INSTALL = (
     "on Debian and Ubuntu, run `sudo apt-get install openvswitch-switch ovn-central ovn-host`; "
-    "on Fedora and Enterprise Linux, run `sudo dnf install openvswitch ovn-central ovn-host`"
+    "on Fedora, run `sudo dnf install openvswitch ovn-central ovn-host`; "
+    "on Enterprise Linux, enable Fast Datapath or install centos-release-nfv-openvswitch, "
+    "and run `sudo dnf install openvswitch3.5 ovn25.03-central ovn25.03-host`"
 )
 
 

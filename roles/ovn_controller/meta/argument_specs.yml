@@ -277,7 +277,7 @@ argument_specs:
       ovn_sb_remotes: {type: list, elements: str, description: "Shared variable. Southbound addresses for chassis."}
       ovn_ipsec: {type: bool, description: "Shared variable. Whether the tunnels are encrypted."}
       ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}
-      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}
+      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to put the OVN packages on hold. Defaults to V(true)."}
       ovn_release: {type: str, description: "Shared variable. OVN release in Enterprise Linux package names."}
       ovn_openvswitch_release: {type: str, description: "Shared variable. Open vSwitch release in Enterprise Linux package names."}
       ovn_remove_chassis_ports: {type: bool, description: "Shared variable. Whether to remove a chassis even if workloads lose their network."}

@@ -3,7 +3,11 @@
   ansible.builtin.service_facts:
 
 - name: Remove the chassis from the Southbound and the host
-  when: "'ovn-controller.service' in ansible_facts['services']"
+  when:
+    - "'ovn-controller.service' in ansible_facts['services']"
+    - __ovn_controller_switch_state.status != 'disabled' or __ovn_controller_switch_state.state == 'running' # otherwise the host has only the test programs
+  vars:
+    __ovn_controller_switch_state: "{{ ansible_facts['services'][__ovn_names_own.switch_unit ~ '.service'] }}"
   block:
     - name: Configure ovn-controller to remove its rows when it exits
       northbound.ovn.chassis:

@@ -16,5 +16,5 @@ argument_specs:
       ovn_system_id: {type: str, description: "Shared variable. Chassis name, and the common name in the host's certificate."}
       ovn_ipsec: {type: bool, description: "Shared variable. Whether the tunnels are encrypted."}
       ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}
-      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}
+      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to put the OVN packages on hold. Defaults to V(true)."}
       ovn_accept_warnings: {type: raw, description: "Shared variable. The warnings to accept, as listed in C(docs/reference/warnings.md)."}

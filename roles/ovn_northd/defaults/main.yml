@@ -16,7 +16,7 @@ ovn_northd_ca_cert: "{{ ovn_tls_ca_cert | default('/etc/ovn/tls/ca.pem') }}"
 ovn_northd_threads: 1
 
 # Install ovn-controller and ovs-vswitchd without starting them, for tests with real packets in the sandbox.
-ovn_northd_test_programs: "{{ ovn_production | default(false) | bool }}"
+ovn_northd_test_programs: true
 
 # By default, a host whose database members are removed does not run ovn-northd either.
 ovn_northd_state: "{{ ovn_databases_state | default('present') }}"

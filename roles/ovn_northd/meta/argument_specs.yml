@@ -47,11 +47,10 @@ argument_specs:
             or enabled.
           - The variable has no effect on hosts in the C(ovn_chassis) group, where both programs are already installed. V(false) does not uninstall the
             programs.
-          - With C(ovn_production), the default is V(true).
+          - The programs get the version of the installed OVN. If the package sources do not provide it, the role says so and continues.
         type: bool
-        default: false
+        default: true
       # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
-      ovn_production: {type: bool, description: "Whether to use the production settings as defaults."}
       ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS. Defaults to V(true)."}
       ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key. Defaults to V(/etc/ovn/tls/key.pem)."}
       ovn_tls_certificate: {type: path, description: "Shared variable. Path to the host's certificate. Defaults to V(/etc/ovn/tls/cert.pem)."}
@@ -59,7 +58,7 @@ argument_specs:
       ovn_nb_remotes: {type: list, elements: str, description: "Shared variable. Northbound addresses."}
       ovn_sb_admin_remotes: {type: list, elements: str, description: "Shared variable. Addresses of the unrestricted Southbound."}
       ovn_manage_packages: {type: bool, description: "Shared variable. Whether to install the packages. Defaults to V(true)."}
-      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to exclude OVN from unattended upgrades. Defaults to V(true)."}
+      ovn_hold_packages: {type: bool, description: "Shared variable. Whether to put the OVN packages on hold. Defaults to V(true)."}
       ovn_release: {type: str, description: "Shared variable. OVN release in Enterprise Linux package names."}
       ovn_openvswitch_release: {type: str, description: "Shared variable. Open vSwitch release in Enterprise Linux package names."}
       ovn_accept_warnings: {type: raw, description: "Shared variable. The warnings to accept, as listed in C(docs/reference/warnings.md)."}

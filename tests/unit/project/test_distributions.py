@@ -52,8 +52,8 @@ def test_package_manager_is_complete(name: str) -> None:
 def test_only_the_classes_know_the_package_managers() -> None:
     programs = "|".join([*MANAGERS, "apt-get", "apt-cache", "dpkg", "dpkg-query", "rpm", "yum"])
     pattern = rf"""['"]({programs})['"]|\b({programs}) -|\.({programs}|package):"""
-    # Tasks call apt only through the packages action, which waits for its locks.
-    assert _files_with(pattern) == {"playbooks/tasks/upgrade_dnf.yml", "plugins/modules/internal_package_swap.py"}
+    # Tasks install packages only through the packages action, which waits for locks.
+    assert _files_with(pattern) == {"plugins/modules/internal_package_swap.py"}
 
 
 def test_no_code_asks_for_a_family() -> None:

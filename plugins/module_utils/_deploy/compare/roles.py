@@ -70,6 +70,8 @@ class RoleComparison:
         for role_list in self._lists:
             reasons = differences[_PART_OF_ROLE.get(role_list.name, self._kind)]
             reasons += host.packages(run, self.packages(wanted_parts(role_list)))
+            if role_list.name == "ovn_packages" and self._manages_packages:
+                reasons += host.holds(run, wanted=bool(wanted_parts(role_list)))
             reasons += make_plan(run, role_list, records, InstallationScope()).differences()
         for role in self._changed_roles():
             # The play of the main part stores the fingerprints of all roles.

@@ -13,10 +13,14 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Optional
 
 from ..._base.program.run import Run, run_checked
-from .manager import SOURCES, ModuleCall, PackageError, PackageManager, choose
+from . import hold
+from .manager import SOURCES, InstalledPackage, ModuleCall, PackageError, PackageManager, choose
 
 _FIELDS = "${source:Package} ${Package} ${db:Status-Want} ${db:Status-Status} ${Version}\n"
 _VERSION = re.compile(r"^ (?:\*\*\*|   ) (\S+) -?\d+")
+_UNAVAILABLE = re.compile(
+    "No package (matching|.* available)|no available installation candidate|Unable to fetch some archives"
+)
 _LOCKED = re.compile("Could not get lock|locked by another process")  # the messages of apt and of dpkg
 # The packages action waits for locks. The apt module passes its limit to apt-get only from ansible-core 2.19, and even
 # then does not wait for the lock of the downloads.
@@ -32,6 +36,7 @@ class Apt(PackageManager):
     release_command = ("apt-cache", "policy")  # it shows the installed version before the available one
     refreshes_itself = False
     release_in_names = False
+    version_separator = "="
 
     def manages_host(self) -> bool:
         has_programs = all(shutil.which(program) for program in ("dpkg-query", "apt-cache", "apt-get"))
@@ -53,9 +58,7 @@ class Apt(PackageManager):
         return ModuleCall("ansible.legacy.apt", options)
 
     def is_unavailable(self, result: Mapping[str, Any]) -> bool:
-        return bool(
-            re.search("No package (matching|.* available)|Unable to fetch some archives", str(result.get("msg")))
-        )
+        return bool(_UNAVAILABLE.search(str(result.get("msg"))))
 
     def is_locked(self, result: Mapping[str, Any]) -> bool:
         return bool(_LOCKED.search(str(result.get("msg"))))
@@ -71,6 +74,22 @@ class Apt(PackageManager):
         removed, needed = consequences(run, names)
         return {"packages": found, "removed": removed, "needed": needed}
 
+    def ovn_packages(self, run: Run) -> list[InstalledPackage]:
+        return [InstalledPackage(entry["name"], entry["source"], entry["installed"]) for entry in _installed(run)]
+
+    def newest_versions(self, run: Run, names: Sequence[str]) -> dict[str, str]:
+        known = offered(run_checked(run, ["apt-cache", "policy", *names], PackageError))
+        return {name: candidate for name, (candidate, _versions) in known.items() if candidate}
+
+    def held(self, run: Run) -> set[str]:
+        return {entry["name"] for entry in _installed(run) if entry["held"]}
+
+    def hold(self, run: Run, names: Sequence[str]) -> None:
+        run_checked(run, ["apt-mark", "hold", *names], PackageError)
+
+    def unhold(self, run: Run, names: Sequence[str]) -> None:
+        run_checked(run, ["apt-mark", "unhold", *names], PackageError)
+
     def hold_refusal(self, held: Sequence[str]) -> str:
         return f"packages on hold: {', '.join(held)}. To allow the upgrade, run apt-mark unhold {' '.join(held)}."
 
@@ -82,8 +101,8 @@ class Apt(PackageManager):
         return f"apt would remove {', '.join(lost)}. Find out why with 'apt-get --simulate install {upgraded[0]}'."
 
 
-def packages(run: Run, wanted: Optional[str]) -> list[dict[str, Any]]:
-    """The packages of OVN and Open vSwitch on this host, each with its installed and its offered version."""
+def _installed(run: Run) -> list[dict[str, Any]]:
+    """The packages of OVN and Open vSwitch on this host, each with its version and its state."""
     installed: list[dict[str, Any]] = []
     for line in run_checked(run, ["dpkg-query", "--show", f"--showformat={_FIELDS}"], PackageError).splitlines():
         source, name, wish, status, version = f"{line} ".split(" ")[:5]
@@ -97,12 +116,20 @@ def packages(run: Run, wanted: Optional[str]) -> list[dict[str, Any]]:
                     "held": wish == "hold",
                 }
             )
+    return installed
+
+
+def packages(run: Run, wanted: Optional[str]) -> list[dict[str, Any]]:
+    """The packages of OVN and Open vSwitch on this host, each with its installed and its offered version."""
+    installed = _installed(run)
+    ours = hold.recorded() or []
     if installed:
         known = offered(
             run_checked(run, ["apt-cache", "policy", *(package["name"] for package in installed)], PackageError)
         )
         for package in installed:
             candidate, versions = known.get(package["name"], (None, []))
+            package["held"] = package["held"] and package["name"] not in ours
             package["successor"] = package["name"]
             package["versions"] = versions
             package["offered"] = choose(versions, wanted) if wanted and package["source"] == "ovn" else candidate

@@ -5,13 +5,19 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shutil
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Optional
 
-from ..._base.program.run import Run
-from .manager import LOCK_TIMEOUT, ModuleCall, PackageManager
+from ..._base.program.run import Run, run_checked
+from . import dnf_excludes
+from .manager import LOCK_TIMEOUT, SOURCE_NAME, SOURCES, InstalledPackage, ModuleCall, PackageError, PackageManager
+
+# The message of rpm, and that of dnf 4, which only logs rpm's. dnf waits only for its own lock.
+_LOCKED = re.compile("transaction lock .*Resource temporarily unavailable|Could not run transaction")
+_QUERY_SECONDS = 10
 
 
 class Dnf(PackageManager):
@@ -22,6 +28,7 @@ class Dnf(PackageManager):
     release_command = ("rpm", "--query", "--queryformat=%{VERSION}")
     refreshes_itself = True
     release_in_names = True
+    version_separator = "-"
     libraries = ("dnf",)
 
     def manages_host(self) -> bool:
@@ -45,8 +52,7 @@ class Dnf(PackageManager):
         return bool(re.search("No package (matching|.* available)", f"{result.get('msg')} {result.get('failures')}"))
 
     def is_locked(self, result: Mapping[str, Any]) -> bool:
-        # dnf waits by itself, and rpm only on a terminal.
-        return bool(re.search("transaction lock .*Resource temporarily unavailable", str(result.get("msg"))))
+        return bool(_LOCKED.search(str(result.get("msg"))))
 
     def sources_remedy(self, host: str) -> str:
         return (
@@ -69,6 +75,35 @@ class Dnf(PackageManager):
             "dependencies": change.dependencies,
             "needed": change.needed,
         }
+
+    def ovn_packages(self, run: Run) -> list[InstalledPackage]:
+        command = ["rpm", "--query", "--all", "--queryformat=%{NAME} %{SOURCERPM} %{EVR}\\n"]
+        output = run_checked(run, [*command, *(f"*{source}*" for source in SOURCES)], PackageError)
+        packages = []
+        for name, source_file, version in re.findall(r"^(\S+) (\S+) (\S+)$", output, re.MULTILINE):
+            source = SOURCE_NAME.fullmatch(source_file.rsplit("-", 2)[0])
+            if source:
+                packages.append(InstalledPackage(name, source[1], version))
+        return sorted(packages)
+
+    def newest_versions(self, run: Run, names: Sequence[str]) -> dict[str, str]:
+        # Plugins can contact a subscription server.
+        dnf = ["dnf", "--quiet", "--cacheonly", "--noplugins", "--setopt=exit_on_lock=true", "--disableexcludes=main"]
+        query = ["repoquery", "--upgrades", "--latest-limit=1", "--queryformat=%{name} %{evr}", *names]
+        output = run_checked(run, ["timeout", str(_QUERY_SECONDS), *dnf, *query], PackageError)
+        return dict(re.findall(r"^(\S+) (\S+)$", output, re.MULTILINE))
+
+    def can_hold(self) -> bool:
+        return not os.path.realpath("/usr/bin/dnf").endswith("dnf5")
+
+    def held(self, run: Run) -> set[str]:
+        return set(dnf_excludes.read())
+
+    def hold(self, run: Run, names: Sequence[str]) -> None:
+        dnf_excludes.write([*dnf_excludes.read(), *names])
+
+    def unhold(self, run: Run, names: Sequence[str]) -> None:
+        dnf_excludes.write([pattern for pattern in dnf_excludes.read() if pattern not in names])
 
     def hold_refusal(self, held: Sequence[str]) -> str:
         return (

@@ -17,6 +17,7 @@ from dataclasses import dataclass
 from functools import cmp_to_key
 from typing import Any, Optional
 
+from . import hold
 from .manager import SOURCE_NAME, PackageError, choose
 
 with suppress(ImportError):  # the modules check it
@@ -37,10 +38,15 @@ class PackageChange:
 
 @contextmanager
 def opened() -> Iterator[Any]:
-    """Load dnf with the settings, plugins and package sources of the host. Its transactions run no scriptlets."""
+    """Load dnf with the settings, plugins and package sources of the host, but without the collection's hold.
+
+    Its transactions run no scriptlets.
+    """
+    ours = hold.recorded() or []
     try:
         with dnf.Base() as base:
             base.conf.read()
+            base.conf.excludepkgs = [pattern for pattern in base.conf.excludepkgs if pattern not in ours]
             base.conf.substitutions.update_from_etc(base.conf.installroot)
             # dnf fails with None, which it finds if no package names the release
             base.conf.substitutions["releasever"] = base.conf.releasever or ""

@@ -13,7 +13,8 @@ from typing import Any, NamedTuple, Optional
 from ..._base.errors import TaskError
 from ..._base.program.run import Run
 
-SOURCES = ("ovn", "openvswitch")
+TITLES = {"ovn": "OVN", "openvswitch": "Open vSwitch"}
+SOURCES = tuple(TITLES)
 SOURCE_NAME = re.compile(rf"({'|'.join(SOURCES)})(\d+\.\d+)?")  # such as ovn or ovn25.03
 LOCK_TIMEOUT = 600  # seconds; new hosts install updates at their first boot
 
@@ -31,6 +32,17 @@ class ModuleCall(NamedTuple):
     options: dict[str, Any]
 
 
+class InstalledPackage(NamedTuple):
+    """A package of OVN or Open vSwitch.
+
+    :param source: one of `SOURCES`.
+    """
+
+    name: str
+    source: str
+    version: str
+
+
 class PackageManager(ABC):
     """The commands, options and messages of a package manager."""
 
@@ -39,6 +51,7 @@ class PackageManager(ABC):
     release_command: tuple[str, ...]  # prints the version of the package that follows
     refreshes_itself: bool  # whether an installation updates outdated package lists
     release_in_names: bool  # as in ovn25.03-host
+    version_separator: str  # between the name and the version of a package to install
     libraries: tuple[str, ...] = ()  # the Python packages that `offer` needs
 
     @abstractmethod
@@ -74,12 +87,32 @@ class PackageManager(ABC):
         """Return `packages`, `removed` and `needed` of an upgrade.
 
         Each package has its `name`, its `source`, the `installed` version, and all `versions`, newest first. `complete`
-        and `held` describe its state. `successor` and `offered` are the name and version that would be installed;
-        `offered` is None if no version of the wanted release is available.
+        and `held` describe its state; the collection's own hold does not count. `successor` and `offered` are the name
+        and version that would be installed; `offered` is None if no version of the wanted release is available.
 
         :param wanted: the release of OVN; by default the newest.
         :param releases: for each source, the release in the names of the new packages.
         """
+
+    @abstractmethod
+    def ovn_packages(self, run: Run) -> list[InstalledPackage]:
+        """Return the installed packages of OVN and Open vSwitch, sorted by name."""
+
+    @abstractmethod
+    def newest_versions(self, run: Run, names: Sequence[str]) -> dict[str, str]:
+        """Return the version that each package would have without its hold. Uses only the stored package lists."""
+
+    @abstractmethod
+    def held(self, run: Run) -> set[str]:
+        """Return the packages that are held, by anyone, in the way that `hold` uses."""
+
+    @abstractmethod
+    def hold(self, run: Run, names: Sequence[str]) -> None:
+        """Keep the package manager from upgrading or removing packages."""
+
+    @abstractmethod
+    def unhold(self, run: Run, names: Sequence[str]) -> None:
+        """Undo `hold`."""
 
     @abstractmethod
     def hold_refusal(self, held: Sequence[str]) -> str:
@@ -88,6 +121,10 @@ class PackageManager(ABC):
     @abstractmethod
     def removal_refusal(self, removed: Sequence[str], upgraded: Sequence[str]) -> Optional[str]:
         """Return the message for other packages that an upgrade would remove; `None` if that is harmless."""
+
+    def can_hold(self) -> bool:
+        """Return false if the upgrade playbook does not support this host, so that a hold would stop all updates."""
+        return True
 
     def installed(self, run: Run, patterns: Sequence[str]) -> list[str]:
         """Return the installed packages with these names or wildcards."""
@@ -100,6 +137,28 @@ class PackageManager(ABC):
         """Return the packages that are not installed."""
         installed = self.installed(run, names)
         return [name for name in dict.fromkeys(names) if name not in installed]
+
+    def with_installed_versions(self, run: Run, names: Sequence[str]) -> list[str]:
+        """Return new packages with the versions that fit the host's OVN. Newer ones would upgrade and restart it."""
+        if not any(SOURCE_NAME.search(name) for name in names):
+            return list(names)
+        versions: dict[str, str] = {}
+        for package in self.ovn_packages(run):
+            versions.setdefault(package.source, package.version)
+        if "ovn" not in versions:
+            return list(names)
+        result = []
+        for name in names:
+            source = SOURCE_NAME.search(name)
+            if source and source[1] in versions:
+                result.append(self.versioned(name, versions[source[1]]))
+            else:
+                result.append(name)
+        return result
+
+    def versioned(self, name: str, version: str) -> str:
+        """Return how to ask for one version of a package."""
+        return f"{name}{self.version_separator}{version}"
 
     def rival_releases(self, run: Run, names: Sequence[str]) -> list[str]:
         """Return the installed releases, such as ovn25.03, that these new packages could conflict with."""

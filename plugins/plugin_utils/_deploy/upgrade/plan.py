@@ -17,7 +17,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.problems import restart_problems
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import leads
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import PackageManager
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.packages.manager import TITLES, PackageManager
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.tables.releases import parse_version
 
 from .upgrades import BARRIERS, can_roll
@@ -31,7 +31,6 @@ _CHASSIS = ("ovn-controller",)
 _SWITCH = ("ovs-vswitchd", "ovsdb-server")
 # The daemons whose release counts. The database servers are programs of Open vSwitch.
 _PROGRAMS = {"ovn": ("ovn-controller", "ovn-northd"), "openvswitch": ("ovnnb_db", "ovnsb_db", *_SWITCH)}
-_TITLES = {"ovn": "OVN", "openvswitch": "Open vSwitch"}
 # Where the names of the packages contain the releases, these variables have them.
 _VARIABLES = {"ovn": "ovn_release", "openvswitch": "ovn_openvswitch_release"}
 
@@ -49,6 +48,7 @@ class HostState:
     free: int
     clusters: Sequence[Mapping[str, Any]] = ()  # the results of ovsdb_cluster_info, one for each database
     keys: Mapping[str, str] = field(default_factory=dict)
+    unheld: Sequence[str] = ()
 
     def installed(self, source: str) -> list[str]:
         """The installed releases of a source; several after an interrupted upgrade."""
@@ -111,7 +111,9 @@ class HostState:
 
     @property
     def outdated(self) -> bool:
-        """Whether packages must be installed."""
+        """Whether packages must be installed, or put on hold again."""
+        if self.unheld:
+            return True
         return any(_changes(package) or not package["complete"] for package in self.packages)
 
     def runs_old(self, names: Iterable[str]) -> bool:
@@ -226,7 +228,7 @@ def _refuse(central: Mapping[str, HostState], chassis: Mapping[str, HostState]) 
 
 def _refuse_host(host: HostState) -> list[str]:
     refusals = []
-    for source, title in _TITLES.items():
+    for source, title in TITLES.items():
         offer = host.offered(source)
         newest = max(host.installed(source), key=parse_version, default="")
         if offer and parse_version(offer) < parse_version(newest):

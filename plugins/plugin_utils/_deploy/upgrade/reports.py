@@ -22,7 +22,7 @@ def upgrade_plan(
     """The plan for all hosts."""
     hosts = {}
     for name, found in releases.items():
-        known = {part: found[part] for part in ("packages", "daemons", "removed", "needed", "free")}
+        known = {part: found[part] for part in ("packages", "daemons", "removed", "needed", "free", "unheld")}
         hosts[name] = HostState(
             name=name,
             manager=MANAGERS[found["manager"]],

@@ -100,7 +100,7 @@ class HostRounds:
 
     def _of_any_host(self) -> Observations:
         settings = self._settings
-        wanted: Observations = {"daemons": {"now": datetime.now(timezone.utc).isoformat()}}
+        wanted: Observations = {"daemons": {"now": datetime.now(timezone.utc).isoformat()}, "updates": {}}
         if self.tls_files:
             name = settings.get("ovn_system_id", self._host) if self._is_on("ovn_databases_rbac") else ""
             wanted["tls"] = {**self.tls_files, "common_name": str(name)}

@@ -145,6 +145,7 @@ class CheckedSite:
         self.excluded_hosts = [host for host in inventory.hosts if self._observed(host, "daemons") is None]
 
         self.hosts = self._results("daemons", inventory.hosts, "daemons", DaemonInfo.parse)
+        self.updates = self._results("updates", inventory.hosts, "versions", itemgetter("versions"))
         self.certificates = self._certificates()
         self.ipsec_certificates = self._results("ipsec", inventory.chassis, "days_left", CertificateState.parse)
         self.chassis = self._results("controller", inventory.chassis, "chassis", ChassisState.parse)

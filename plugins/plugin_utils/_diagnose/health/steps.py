@@ -28,6 +28,7 @@ from . import (
     southbound,
     subnets,
     tunnels,
+    updates,
 )
 from .report import HealthReport
 from .site import CheckedSite
@@ -55,6 +56,7 @@ STEPS = (
     daemons.check_changes_reach_southbound,
     daemons.check_daemons_of_each_host,
     daemons.check_releases,
+    updates.check_waiting_updates,
     # Chassis, as they see themselves
     chassis.check_identities,
     chassis.check_faults_of_each_chassis,

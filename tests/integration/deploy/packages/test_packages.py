@@ -35,7 +35,12 @@ module.exit_json(changed=True)
 DEBIAN = {"os_family": "Debian", "distribution": "Debian", "pkg_mgr": "apt"}
 CENTOS = {"os_family": "RedHat", "distribution": "CentOS", "pkg_mgr": "dnf"}
 PROGRAMS = {
-    "apt": {"dpkg-query": "echo installed ovn-host; echo config-files new", "apt-get": "", "apt-cache": "", "dpkg": ""},
+    "apt": {
+        "dpkg-query": "case $2 in *source*) exit; esac; echo installed ovn-host; echo config-files new",
+        "apt-get": "",
+        "apt-cache": "",
+        "dpkg": "",
+    },
     "dnf": {"rpm": "echo installed ovn25.03; echo installed ovn25.03-host; echo installed openvswitch3.5", "dnf": ""},
 }
 APT_OPTIONS = {"state": "present", "lock_timeout": 0}

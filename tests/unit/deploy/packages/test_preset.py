@@ -22,7 +22,7 @@ def test_preset(step: str, without_daemons: bool, stays: bool, tmp_path: Path, m
     monkeypatch.setattr(preset, "PATH", path)
 
     def run(name: str, check_mode: bool = False) -> None:
-        params = {"step": name, "names": [], "without_daemons": without_daemons}
+        params = {"step": name, "names": [], "hold": None, "without_daemons": without_daemons}
         run_step(SimpleNamespace(params=params, check_mode=check_mode, run_command=None))
 
     run("add_preset", check_mode=True)

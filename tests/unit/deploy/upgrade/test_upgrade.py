@@ -98,6 +98,7 @@ def releases(installed: str, offer: str, running: str = "", central: bool = Fals
         "removed": ["libssl3"],
         "needed": 1 << 20,
         "free": 1 << 30,
+        "unheld": [],
         **said,
     }
 
@@ -174,6 +175,12 @@ def test_chassis_are_pinned_and_last_otherwise() -> None:
         found["text"]
         == f"From OVN {OLD} to {NEW}, fail-safe: pin h1, h2, then central c2, c3, c1, then chassis h1, h2."
     )
+
+
+def test_lifted_hold_is_restored() -> None:
+    site = Deployment(NEW, NEW)
+    site.releases["h2"]["unheld"] = ["ovn-host"]
+    assert order(site.plan()) == ("rolling", [], ["h2"], [], [])
 
 
 def test_nothing_to_do() -> None:
