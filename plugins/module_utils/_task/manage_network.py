@@ -77,7 +77,8 @@ def chassis_of_site(params: dict[str, Any], network: DesiredNetwork) -> Optional
         has_gateways = not network.uplink or network.uplink.chassis
         if has_mtus and has_gateways:
             return None
-        remedy = "set sb_remotes, or set mtu of each subnet and uplink.chassis"
+        first = "check that it is running" if params["sb_remotes"] else "set sb_remotes"
+        remedy = f"{first}, or set mtu of each subnet and uplink.chassis"
         raise ConnectFailed(
             "the Southbound has the gateways and tunnels of the site",
             option="sb_remotes",

@@ -232,8 +232,8 @@ def test_undone_change_needs_a_confirmation(clone: Callable[..., Clone]) -> None
     second.apply(REPEATS)
     second.commit("shop", "a", "unrelated")
     second.apply(check=True)
-    first.commit("shop", "a", "b", "correction")
-    first.apply()
+    first.commit("shop", "a", "b", "own-edit")
+    first.apply(REPEATS)
 
 
 def test_undone_change_that_is_reverted_and_committed_again(clone: Callable[..., Clone]) -> None:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, Optional
 
@@ -23,7 +24,7 @@ from ..rows.text_names import TextNames
 from ..rows.validate import check_release
 from .document.diff import read_names
 from .document.kinds import Kind
-from .document.nodes import Kinds, Node, Problems, by_kind, nodes_of
+from .document.nodes import Kinds, Node, Problems, by_kind, nodes_of, walk
 from .document.suspect_values import SuspectValue, ignored, unstored
 from .ownership.claims import Claims, claims_of
 from .ownership.journal import Journal
@@ -252,8 +253,8 @@ class _Planning:
             return
         from .checks.losses import check_losses
 
-        ownership = self._ownership
-        check_losses(self._removed, self._plan.owned, ownership.limit, ownership.exact, ownership.valueless)
+        created = Counter(node.kind.entity.table for node in walk(self._plan.nodes) if node.row is None)
+        check_losses(self._removed, created, self._plan.owned, self._ownership)
 
     def _check_effects_of_removals(self) -> None:
         if not self._removed:

@@ -30,8 +30,9 @@ _ABANDONED = Diagnostic(
     "owner_without_directory",
     "",
     "apply has written this owner, and its rows remain, but it has no directory here.",
-    "If another repository has it, give each repository a name in ovn_documents_repository, and apply both. "
-    "Otherwise, restore the directory, and apply it with state: absent or an empty document.",
+    "Pull first, since a colleague may have added it. If another repository has it, give each repository a name in "
+    "ovn_documents_repository. To remove it, restore the directory, and apply it with state: absent or an empty "
+    "document.",
 )
 _REVIEW_AGAIN = "Review it again with --check --diff."
 

@@ -112,8 +112,7 @@ def _check_owner(check: HistoryCheck, run: RunSettings, planned: SitePlan, owner
     undone = planned.undone.get(owner)
     if not undone:
         return
-    # If the user who has rolled a change back edits the document, that is the correction.
-    if source and undone.user != run.user:
+    if source and not undone.is_automatic:
         is_repeated = directory.keeps(undone.source, source)
     else:
         is_repeated = directory.is_at(undone.source)

@@ -260,6 +260,17 @@ def test_mistakes_do_not_remove_the_network(bench: Bench) -> None:
     bench.refused("topology", without_ports, "web-1: its port is removed", "allow_interruptions to shop/web-1")
 
 
+def test_edited_rules_are_no_large_removal(bench: Bench) -> None:
+    def group(source: str, *ports: int) -> Document:
+        rule = {"direction": "to-lport", "priority": 1000, "action": "allow-related"}
+        acls = [{**rule, "match": f"ip4.src == {source} && tcp.dst == {port}"} for port in ports]
+        return {"port_groups": [{"name": "admins", "acls": acls}]}
+
+    exact(bench, group("10.1.0.0/24", 22, 443))
+    assert exact(bench, group("10.2.0.0/24", 22, 443))["changed"]
+    bench.refused("topology", {"owner": "shop", "exact": True, "document": group("")}, "prune_limit", "2 of 3")
+
+
 def test_messages_name_rows(bench: Bench) -> None:
     exact(bench)
     exact(bench, {"logical_switches": [{"name": "web", "ports": [{"name": "probe"}]}]}, "monitoring")

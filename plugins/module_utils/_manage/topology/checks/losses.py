@@ -5,31 +5,32 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from itertools import chain
-from typing import Any, Optional
+from typing import Any
 
 from ...._base.errors import InvalidValue
 from ...._base.extra_vars import extra_vars_text
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ...._base.text import few
+from ..ownership.options import Ownership
 from ..planner.pruned_row import PrunedRow
 
 Conditions = tuple[tuple[str, str, Any], ...]
 LISTED = 10  # maximum number of rows in a message
 
 
-def check_losses(
-    removed: Mapping[str, PrunedRow], owned: int, limit: Optional[str], exact: bool, valueless: Mapping[str, str]
-) -> None:
+def check_losses(removed: Mapping[str, PrunedRow], created: Counter[str], owned: int, ownership: Ownership) -> None:
     """Raise InvalidValue if too many rows would be removed, or if the document seems to be cut off.
 
+    :param created: the number of new rows, by table.
     :param owned: the number of rows of the owner.
-    :param valueless: the path of a list that has no value in the document, by table.
     """
     rows = list(removed.values())
-    is_most = limit is None and 2 * len(rows) > owned
-    for table, path in valueless.items():
+    limit = ownership.limit
+    is_most = limit is None and 2 * (len(rows) - _replaced(rows, created)) > owned
+    for table, path in ownership.valueless.items():
         lost = [pruned for pruned in rows if pruned.kind.entity.table == table]
         if lost:
             raise InvalidValue(
@@ -37,7 +38,7 @@ def check_losses(
                 option=path,
                 remedy="restore the rest of the document, or write [] for no rows",
             )
-    if exact and is_most:
+    if ownership.exact and is_most:
         raise InvalidValue(
             f"needed to remove most rows of an owner, here {len(rows)} of {owned}: {_named(rows)}",
             option="prune_limit",
@@ -45,6 +46,12 @@ def check_losses(
         )
     if limit is not None:
         _check_limit(rows, owned, limit)
+
+
+def _replaced(rows: list[PrunedRow], created: Counter[str]) -> int:
+    """Count the rules that new ones replace. Their content identifies them, so an edit removes the row."""
+    rules = Counter(row.kind.entity.table for row in rows if row.kind.entity.identity != ("name",))
+    return sum((rules & created).values())
 
 
 def _check_limit(rows: list[PrunedRow], owned: int, limit: str) -> None:
