@@ -383,8 +383,11 @@
           failed_when: __ovn_clients_written is failed and not ansible_check_mode # check mode has created no directory
       rescue: *incomplete
 
+# If --limit leaves out the central hosts, a chassis that needs encryption takes their place.
 - name: Encrypt the tunnels
-  hosts: "{{ ovn_deploy_central | default('ovn_central') if __ovn_sets_ipsec else [] }}"
+  hosts: >-
+    {{ [ovn_deploy_central | default('ovn_central')] + ([ovn_deploy_chassis | default('ovn_chassis')] if ansible_limit is defined else [])
+       if __ovn_sets_ipsec else [] }}
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
@@ -396,7 +399,7 @@
           ansible.builtin.include_role:
             name: northbound.ovn.ovn_ipsec
             tasks_from: encryption
-          when: ovn_ipsec is defined
+          when: ovn_ipsec | default(false) | bool or 'ovn_central' in group_names
       rescue: *incomplete
 
 # After all other changes, because it fails if the API server is down.
@@ -455,7 +458,6 @@
           gateways: >-
             {{ __ovn_registry_readers | map('extract', hostvars, '__ovn_deploy_gateways') | select('defined') | first | default({}) }}
           chassis_names: "{{ (groups['ovn_chassis'] | default([])) | northbound.ovn.internal_plan('chassis_names', hostvars) }}"
-          without_ipsec: "{{ __ovn_ipsec_report.unprepared | default([]) }}"
           certificates: >-
             {{ ansible_play_hosts | map('extract', hostvars, '__ovn_pki_found') | select('defined') if __ovn_central_result.first | default(false) else [] }}
           renews_certificates: "{{ ovn_pki_mode | default('authority') == 'authority' }}"

@@ -385,9 +385,6 @@
     encap_incomplete:
       level: inform
       meaning: A chassis has a tunnel type without an address, or the reverse.
-    encryption_not_enabled:
-      level: inform
-      meaning: The run has not turned IPsec on.
     even_cluster_size:
       level: inform
       meaning: A cluster has an even number of members.

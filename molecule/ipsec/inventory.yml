@@ -5,6 +5,7 @@ all:
     lab_prefix: ovn-ipsec
     lab_suite: trixie
     lab_net: "10.205"
+    lab_offline: true
 
     ovn_ipsec: true
 

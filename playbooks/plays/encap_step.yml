@@ -20,6 +20,14 @@
         - name: Change the tunnels of the chassis
           when: encap_step in ovn_controller_encap.steps
           block:
+            - name: Block unencrypted packets of the new tunnels
+              ansible.builtin.include_role:
+                name: northbound.ovn.ovn_ipsec
+                tasks_from: policy
+              vars:
+                __ovn_ipsec_planned_types: "{{ ovn_controller_encap.steps[encap_step].types }}"
+              when: ovn_ipsec | default(false) | bool
+
             - name: Set the tunnels of ovn-controller
               northbound.ovn.chassis:
                 encap_types: "{{ ovn_controller_encap.steps[encap_step].types }}"

@@ -23,7 +23,8 @@ __ovn_speakers: "{{ groups['ovn_chassis'] | default([]) | northbound.ovn.interna
 # Whether ovn_ipsec is set, also to false.
 __ovn_sets_ipsec: >-
   {{ ovn_ipsec is defined
-     or groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | selectattr('ovn_ipsec', 'defined') | list | length > 0 }}
+     or (groups['ovn_central'] | default([]) + groups['ovn_chassis'] | default([])) | map('extract', hostvars | default({}))
+        | selectattr('ovn_ipsec', 'defined') | list | length > 0 }}
 
 __ovn_has_ca_copies: >-
   {{ ovn_pki_ca_copies | default(ovn_production | default(false)) | bool

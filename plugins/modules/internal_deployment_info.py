@@ -148,6 +148,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome impor
 from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
 
 DROP_IN = "/etc/systemd/system/ovn-controller.service.d/northbound.conf"
+IPSEC_POLICY = "/etc/systemd/system/ovn-ipsec-policy.service"
 DEFAULTS: dict[str, Any] = {
     "state": "present",
     "system_id": None,
@@ -168,7 +169,7 @@ def uncompared(settings: dict[str, Any], plan: dict[str, Any]) -> list[Differenc
     differences = []
     if plan["dpdk"]:
         differences.append(Difference(DifferenceKind.DPDK_NOT_COMPARED))
-    if settings["ipsec"]:
+    if settings["ipsec"] or os.path.exists(IPSEC_POLICY):  # the role removes it if ovn_ipsec is false
         differences.append(Difference(DifferenceKind.IPSEC_NOT_COMPARED))
     return differences
 

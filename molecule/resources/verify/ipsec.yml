@@ -1,35 +1,40 @@
 ---
-# Packets between chassis cross the underlay encrypted, and none cross it otherwise. A chassis that cannot encrypt receives none.
+# Packets between chassis cross the underlay encrypted, and none cross it otherwise: not without the IPsec daemons, and not during a boot.
 - name: Check that packets are encrypted
   ansible.builtin.include_tasks: ../tasks/underlay.yml
   vars: {lab_encrypted: true}
 
-- name: Stop the IPsec daemon of one chassis
-  ansible.builtin.systemd_service:
-    name: openvswitch-ipsec
-    state: stopped
+# Open vSwitch sends BFD packets through the tunnels as soon as it starts.
+- name: Give the router a second gateway chassis
+  northbound.ovn.logical_router_port:
+    router: edge
+    name: edge-public
+    gateway_chassis: [{chassis_name: h1, priority: 20}, {chassis_name: h2, priority: 10}]
+
+- name: Check that no clear text leaves a chassis whose daemons are stopped, or that boots
+  ansible.builtin.include_tasks: ../tasks/clear_text.yml
+  vars: {lab_leaks: false}
+
+- name: Remove the policies of h2 by hand
+  ansible.builtin.command: ip xfrm policy flush
+  changed_when: true
   delegate_to: h2
 
-- name: Check that no packet arrives
-  ansible.builtin.command: ip netns exec web-1 ping -n -c 3 -i 0.2 -W 1 10.1.0.12
-  register: lab_ping
-  changed_when: false # a ping changes nothing
-  failed_when: "' 100% packet loss' not in lab_ping.stdout"
+- name: Count the pings that web-1 has received
+  ansible.builtin.command: &echoes ip netns exec web-1 nstat --ignore --noupdate --zeros IcmpInEchos
+  register: lab_echoes
+  changed_when: false # it only reads
   delegate_to: h1
 
-- name: Start the IPsec daemon again
-  ansible.builtin.systemd_service:
-    name: openvswitch-ipsec
-    state: started
-  delegate_to: h2
+- name: Check that the capture shows clear text without the policies
+  ansible.builtin.include_tasks: ../tasks/clear_text.yml
+  vars: {lab_leaks: true}
 
-- name: Check that packets arrive again
-  ansible.builtin.command: ip netns exec web-1 ping -n -c 3 -i 0.2 -W 1 10.1.0.12
-  register: lab_ping
-  until: lab_ping is succeeded
-  retries: 60
-  delay: 1
-  changed_when: false # a ping changes nothing
+- name: Check that h1 has not accepted the clear text
+  ansible.builtin.command: *echoes
+  register: lab_echoes_now
+  changed_when: false # it only reads
+  failed_when: lab_echoes_now.rc != 0 or lab_echoes_now.stdout != lab_echoes.stdout
   delegate_to: h1
 
 - name: Remove the certificate of a chassis
@@ -38,18 +43,45 @@
     state: absent
   delegate_to: h2
 
-- name: Issue a new one
+- name: Issue a new one, and restore the daemons and the policies
   ansible.builtin.include_tasks: ../tasks/playbook.yml
-  vars: {run: {playbook: deploy, options: [--limit=h2, "--tags=ovn_ipsec_configure,ovn_ipsec_service"], changes: true}}
+  vars: {run: {playbook: deploy, options: [--limit=ovn_chassis, "--tags=ovn_ipsec_configure,ovn_ipsec_service"], changes: true}}
+
+- name: Check that h2 has its policies again
+  ansible.builtin.command: &policies ip -oneline xfrm policy list action block
+  register: lab_policies
+  changed_when: false # it only reads
+  failed_when: &incomplete lab_policies.stdout_lines | length != 4
+  delegate_to: h2
 
 - name: Check that packets are still encrypted
   ansible.builtin.include_tasks: ../tasks/underlay.yml
   vars: {lab_encrypted: true}
 
-- name: Switch the encryption off
+- name: Turn the encryption off, in a run without the chassis
   ansible.builtin.include_tasks: ../tasks/playbook.yml
   vars: {run: {playbook: deploy, options: [--limit=ovn_central, --extra-vars=ovn_ipsec=false], changes: true}}
 
-- name: Check that packets are no longer encrypted
+- name: Try to turn it on without h2
+  ansible.builtin.include_tasks: ../tasks/playbook.yml
+  vars: {run: {playbook: deploy, options: [--limit=h1], refuses: did not prepare h2, changes: true}}
+
+- name: Check that packets pass unencrypted
   ansible.builtin.include_tasks: ../tasks/underlay.yml
   vars: {lab_encrypted: false}
+
+- name: Turn the encryption on for the running site
+  ansible.builtin.include_tasks: ../tasks/playbook.yml
+  vars: {run: {playbook: deploy, changes: true}}
+
+- name: Check that both chassis have their policies
+  ansible.builtin.command: *policies
+  register: lab_policies
+  changed_when: false # it only reads
+  failed_when: *incomplete
+  loop: [h1, h2]
+  delegate_to: "{{ item }}"
+
+- name: Check that packets are encrypted again
+  ansible.builtin.include_tasks: ../tasks/underlay.yml
+  vars: {lab_encrypted: true}

@@ -44,7 +44,6 @@ INFORM = [
     "dynamic_values_taken",
     "election_timer_differs",
     "encap_incomplete",
-    "encryption_not_enabled",
     "even_cluster_size",
     "evpn_mac_announced_twice",
     "evpn_vni_not_announced",

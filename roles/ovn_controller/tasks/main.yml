@@ -21,6 +21,17 @@
       when: __ovn_names_does_site_steps and 'ovn_chassis' in group_names
       tags: [ovn_controller_configure]
 
+    - name: Block unencrypted tunnel packets, or allow them
+      ansible.builtin.include_role:
+        name: northbound.ovn.ovn_ipsec
+        tasks_from: policy
+        apply:
+          tags: [ovn_controller_configure, ovn_ipsec_configure]
+      vars:
+        __ovn_ipsec_planned_types: "{{ ovn_controller_encap_types }}"
+      when: ovn_ipsec is defined
+      tags: [ovn_controller_configure, ovn_ipsec_configure]
+
     - name: Install the packages
       ansible.builtin.import_tasks: install.yml
       when: ovn_controller_manage_packages | bool
@@ -48,4 +59,10 @@
 
 - name: Remove the chassis
   ansible.builtin.include_tasks: absent.yml
+  when: ovn_controller_state == 'absent'
+
+- name: Remove the IPsec policy of a removed chassis
+  ansible.builtin.include_role:
+    name: northbound.ovn.ovn_ipsec
+    tasks_from: remove_policy
   when: ovn_controller_state == 'absent'

@@ -4,8 +4,7 @@ argument_specs:
     short_description: Prepare a chassis to encrypt its tunnels
     description:
       - Installs the Open vSwitch IPsec daemon and strongSwan, and issues their certificate.
-      - The tunnels are encrypted as soon as the C(ipsec) column in the Northbound's C(NB_Global) table is true. The C(northbound.ovn.deploy) playbook sets this
-        column once all chassis are prepared.
+      - With O(ovn_ipsec=true), it turns encryption on once all chassis are prepared, and blocks unencrypted tunnel packets from then on.
     author: [The northbound.ovn authors (@northbound)]
     version_added: 1.0.0
     options:

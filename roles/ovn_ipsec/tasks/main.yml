@@ -3,6 +3,12 @@
   ansible.builtin.import_tasks: preflight.yml
   tags: [ovn_ipsec_preflight, always]
 
+# The ovn_controller role has done this before it created the tunnels.
+- name: Block unencrypted tunnel packets, or allow them
+  ansible.builtin.import_tasks: policy.yml
+  when: ovn_ipsec is defined and 'northbound.ovn.ovn_controller' not in ansible_parent_role_names | default([])
+  tags: [ovn_ipsec_configure]
+
 - name: Install the packages
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages

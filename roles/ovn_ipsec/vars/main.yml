@@ -17,6 +17,22 @@ __ovn_ipsec_list:
       services:
         - {name: openvswitch-ipsec}
 
+# A list of its own, because a chassis needs the policy before it has tunnels, and loses it with ovn_ipsec: false.
+__ovn_ipsec_policy_list:
+  role: ovn_ipsec
+  name: ovn_ipsec_policy
+  parts:
+    - name: policy
+      files:
+        - {path: /etc/systemd/system/ovn-ipsec-policy.service, template: ovn-ipsec-policy.service.j2}
+        - {path: /etc/systemd/system/ovn-controller.service.d/northbound-ipsec.conf, template: ovn-controller.conf.j2, restart: false}
+      services:
+        - {name: ovn-ipsec-policy, running: "{{ __ovn_ipsec_blocks }}", enabled: "{{ __ovn_ipsec_blocks }}", on_change: reload}
+__ovn_ipsec_blocks: "{{ none if __ovn_ipsec_policy.waits | default(false) else true }}"
+
+# The lowest number wins, so strongSwan's policies come first. The number also identifies the role's policies.
+__ovn_ipsec_block: action block priority 2000006081
+
 # Whether check mode runs on a host without the packages, which some modules need.
 __ovn_ipsec_fresh: "{{ ansible_check_mode and __ovn_packages_installed | default({}) is changed }}"
 
@@ -27,9 +43,6 @@ __ovn_ipsec_files:
   certificate: /etc/ipsec.d/ovn/cert.pem
   ca_cert: /etc/ipsec.d/cacerts/ovn.pem
 
-# The hosts that can change the encryption, and the chassis that this run has not prepared for it. Without the ovn_chassis group, the chassis are unknown.
-__ovn_ipsec_writers: >-
-  {{ groups['ovn_central'] | default([]) | reject('in', groups['ovn_unreachable'] | default([])) if groups['ovn_chassis'] | default([]) else [] }}
-__ovn_ipsec_unprepared: >-
-  {{ groups['ovn_chassis'] | default([]) | map('extract', hostvars) | rejectattr('__ovn_ipsec_tunnels', 'defined') | map(attribute='inventory_hostname')
-     if ovn_ipsec | bool else [] }}
+# The central hosts that can read the encryption of the site, and the state of its chassis.
+__ovn_ipsec_central: "{{ groups['ovn_central'] | default([]) | reject('in', groups['ovn_unreachable'] | default([])) }}"
+__ovn_ipsec_chassis: "{{ (groups['ovn_chassis'] | default([]) or ansible_play_hosts) | northbound.ovn.internal_plan('chassis_encryption', hostvars) }}"

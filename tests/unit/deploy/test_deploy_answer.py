@@ -40,7 +40,6 @@ def test_roles_without_a_comparison_may_have_changed_something(run):
         (NEW_CHASSIS, {}, "Before the run:\n  h1: new chassis\n"),
         ({"gateways": SINGLE}, {}, "do not use h1 as a standby: shop."),
         ({"gateways": {"unreachable": True}}, {}, "It is unknown whether"),
-        ({"without_ipsec": ["h2"]}, {}, "did not prepare h2"),
         (FIRST, {"failures": {"h1": {"msg": "no eth9"}}}, "Stopped on h1.\nno eth9"),
         ({}, {"failures": {"h1": {}}}, "h1: unreachable, or"),
     ],

@@ -37,7 +37,6 @@ class DeployRun(NamedTuple):
     central: Mapping[str, Any] = {}
     chassis: Mapping[str, Any] = {}
     gateways: Mapping[str, Any] = {}
-    without_ipsec: Sequence[str] = ()
     has_copied_ca: bool = False
     chassis_names: Sequence[str] = ()
     certificates: Sequence[Mapping[str, Any]] = ()
@@ -105,9 +104,6 @@ def _shortened(differences: Sequence[str]) -> Iterator[str]:
 
 
 def _work_left(run: DeployRun) -> Iterator[str]:
-    if run.without_ipsec:
-        yield f"NB_Global ipsec was not changed, because this run did not prepare {few(run.without_ipsec)}."
-        yield f"Deploy all chassis: {playbook_command('deploy')}"
     gateways = run.gateways
     if gateways and "single_gateways" not in gateways:
         yield "It is unknown whether each router has a standby gateway: the central host did not answer."
