@@ -7,7 +7,7 @@
 
 - name: Check whether this host has the restricted certificate of a CA in another location
   ansible.builtin.command:
-    argv: [openssl, verify, -no_check_time, -CAfile, "{{ __ovn_names_closed_ca_cert }}", "{{ ovn_pki_certificate }}"]
+    argv: [openssl, verify, -no_check_time, -trusted, "{{ __ovn_names_closed_ca_cert }}", "{{ ovn_pki_certificate }}"]
   register: __ovn_pki_elsewhere
   changed_when: false # it only reads
   failed_when: false # the next task handles a missing or different certificate

@@ -25,6 +25,7 @@ from typing import Any, Optional
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text
 from .names import CHASSIS
+from .verify import rejection
 
 DAY = 86400  # seconds
 PEM = re.compile("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", re.DOTALL)
@@ -273,23 +274,31 @@ def _canonical(name: str) -> str:
 
 def _signed(run: Run, signer: dict[str, Any], certificate: str) -> bool:
     """Whether a CA signed a certificate directly, also if it is an intermediate CA."""
-    command = ["openssl", "verify", "-no_check_time", "-partial_chain", "-CAfile", "/dev/stdin", certificate]
-    return run(command, data=signer["pem"])[0] == 0
+    with tempfile.NamedTemporaryFile("w", encoding="ascii") as trusted:
+        trusted.write(signer["pem"])
+        trusted.flush()
+        return not rejection(run, certificate, trusted.name, "-no_check_time", "-partial_chain")
 
 
 def _check_chain(run: Run, files: Files, usages: Iterable[str]) -> None:
     for purpose in [f"ssl{usage}" for usage in usages]:
-        code, out, error = run(
-            ["openssl", "verify", "-purpose", purpose, "-no_check_time", "-CAfile", files.ca_cert, files.certificate]
-        )
-        if code != 0:
-            reason = re.search(r"error \d+ at \d+ depth lookup: (.*)", out + error)
-            files.problems.append(
-                f"certificate {files.certificate} is not trusted by the CA certificate {files.ca_cert} as {purpose}:"
-                f" {reason[1] if reason else _last(error)}. Put the CA that signed it, and all CAs above that one, "
-                "into this file on every host. OVN's daemons send no intermediate certificates."
+        reason = rejection(run, files.certificate, files.ca_cert, "-no_check_time", "-purpose", purpose)
+        if not reason:
+            continue
+        if "excluded subtree" in reason:
+            remedy = "The CA excludes this certificate, for example because its host was removed. Issue a new one."
+        elif "too weak" in reason:
+            remedy = "OVN's daemons need RSA keys of at least 2048 bits, and signatures with SHA-256 or stronger."
+        else:
+            remedy = (
+                "Put the CA that signed it, and all CAs above that one, into this file on every host. "
+                "OVN's daemons send no intermediate certificates."
             )
-            return
+        files.problems.append(
+            f"certificate {files.certificate} is not trusted by the CA certificate {files.ca_cert} as {purpose}:"
+            f" {reason}. {remedy}"
+        )
+        return
 
 
 def _check_dates(files: Files, leaf: dict[str, Any], signer: dict[str, Any] | None, valid_days: int) -> None:

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 import tempfile
 from typing import NamedTuple
 
@@ -13,6 +12,7 @@ from ..._base.errors import InvalidValue
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text
 from .files import PEM, Files, read_certificate
+from .verify import rejection
 
 
 class ForeignCa(NamedTuple):
@@ -93,11 +93,10 @@ def _check_chain(run: Run, path: str, foreign: ForeignCa) -> None:
     with tempfile.NamedTemporaryFile("w", encoding="ascii") as trusted:
         trusted.write(foreign.certificates)
         trusted.flush()
-        code, output, error = run(["openssl", "verify", "-no-CApath", "-CAfile", trusted.name, trusted.name])
-    if code == 0:
+        reason = rejection(run, trusted.name, trusted.name)
+    if not reason:
         return
-    reason = re.search(r"depth lookup: (.*)", output + error)
-    raise InvalidValue(
-        f"the CA certificate {path} cannot be verified: {reason[1] if reason else error.strip()}",
-        remedy="append the valid certificates of all CAs above it to the file",
-    )
+    remedy = "append the valid certificates of all CAs above it to the file"
+    if "too weak" in reason:
+        remedy = "OVN's daemons cannot use this CA, so create a new one instead"
+    raise InvalidValue(f"the CA certificate {path} cannot be verified: {reason}", remedy=remedy)

@@ -16,6 +16,7 @@ from typing import Any
 from ..._base.program.run import Run
 from ..._base.text import few
 from .files import PEM, Files, certificates, fingerprint
+from .verify import rejection
 
 TlsInfo = Mapping[str, Any]  # what the module tls_info returns about the files of a host
 
@@ -40,8 +41,7 @@ def accepts_current(run: Run, files: Files) -> bool:
     """
     if staged(files.certificate) == files.certificate:
         return False
-    command = ["openssl", "verify", "-CAfile", staged(files.ca_cert), "-untrusted", files.ca_cert, files.certificate]
-    return run(command)[0] == 0
+    return not rejection(run, files.certificate, staged(files.ca_cert), "-untrusted", files.ca_cert)
 
 
 def untrusted(ca_cert: str) -> list[str]:
