@@ -96,6 +96,7 @@
           ansible.builtin.import_role:
             name: northbound.ovn.ovn_pki
             tasks_from: read_ca
+          vars: {__ovn_pki_reuses_copies: true}
           when: ovn_tls | default(true) | bool
 
         - name: Compare the chassis with their settings
@@ -104,7 +105,7 @@
             tasks_from: preflight
           vars:
             __ovn_controller_compared_roles: [ovn_firewall, ovn_pki, ovn_controller]
-            __ovn_controller_host_certificate: "{{ __ovn_pki_wanted if ovn_tls | default(true) | bool else omit }}"
+            __ovn_controller_host_certificate: "{{ __ovn_pki_wanted if ovn_tls | default(true) | bool and not __ovn_pki_departs else omit }}"
       rescue: &leave_out
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml
@@ -278,6 +279,7 @@
 
 - name: Copy the CA
   ansible.builtin.import_playbook: plays/copy_ca.yml
+  vars: {__ovn_pki_reuses_copies: "{{ not __ovn_central_differing }}"}
 
 # The roles that few sites use are included, so that the others do not load them.
 - name: Deploy the Southbound relays
@@ -458,10 +460,6 @@
           gateways: >-
             {{ __ovn_registry_readers | map('extract', hostvars, '__ovn_deploy_gateways') | select('defined') | first | default({}) }}
           chassis_names: "{{ (groups['ovn_chassis'] | default([])) | northbound.ovn.internal_plan('chassis_names', hostvars) }}"
-          certificates: >-
-            {{ ansible_play_hosts | map('extract', hostvars, '__ovn_pki_found') | select('defined') if __ovn_central_result.first | default(false) else [] }}
-          renews_certificates: "{{ ovn_pki_mode | default('authority') == 'authority' }}"
-          renew_days: "{{ ovn_pki_renew_days | default(30) }}"
           has_copied_ca: "{{ groups['ovn_central'] | map('extract', hostvars) | map(attribute='__ovn_pki_copied.changed', default=false) is any }}"
           is_check: "{{ ansible_check_mode }}"
           has_all_steps: "{{ 'all' in ansible_run_tags or __ovn_central_plans | length > 0 }}"

@@ -1,6 +1,7 @@
 ---
 # Removes a chassis. If its host is reachable, its gateways move to other chassis and ovn-controller removes its own rows. If the host is gone, its rows
-# are removed from the Southbound on a central host. If workloads are still connected, the playbook lists them and changes nothing.
+# are removed from the Southbound on a central host. If workloads are still connected, the playbook lists them and changes nothing. The
+# servers then reject the certificates of the host.
 #
 #   ansible-playbook northbound.ovn.remove_chassis -e ovn_host=hv7
 - name: Check the inventory
@@ -37,10 +38,11 @@
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
-  vars_files: [vars/databases.yml, vars/chassis.yml, vars/central_host.yml]
+  vars_files: [vars/hosts.yml, vars/databases.yml, vars/chassis.yml, vars/central_host.yml]
   vars:
     __ovn_there: "{{ __ovn_hosts | select('in', groups['ovn_remove_there'] | default([])) | northbound.ovn.internal_plan('chassis_names', hostvars) }}"
     __ovn_registered: "{{ __ovn_southbound_has.chassis | map(attribute='name') | select('in', __ovn_there) | list }}"
+    __ovn_gone: "{{ __ovn_hosts | reject('in', groups['ovn_remove_there'] | default([])) | reject('in', __ovn_hosts_of_other_groups) }}"
     __ovn_confirmed: "{{ ovn_remove_chassis_ports | default(false) | bool }}"
   module_defaults:
     group/northbound.ovn.nb: "{{ __ovn_names_northbound | combine({'sb_remotes': __ovn_names_southbound.remotes}) }}"
@@ -82,6 +84,17 @@
           northbound.ovn.chassis_drain:
             names: "{{ __ovn_registered }}"
           when: __ovn_registered | length > 0
+
+        # The ovn_controller role does this for reachable hosts. A host in another OVN group still needs its certificate.
+        - name: Lock out the certificates of hosts that are gone
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_pki
+            tasks_from: lock_out
+          vars:
+            __ovn_pki_removed_hosts: "{{ __ovn_gone }}"
+            __ovn_pki_removed_in_use: "{{ __ovn_gone | select('in', __ovn_registered_hosts) }}"
+            __ovn_pki_closes_connections: true
+          when: __ovn_gone | length > 0 and __ovn_names_tls
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml
@@ -89,7 +102,7 @@
 - name: Remove the chassis
   hosts: "{{ ovn_host | default([]) }}"
   strategy: ansible.builtin.linear
-  vars_files: [vars/hosts.yml]
+  vars_files: [vars/hosts.yml, vars/chassis.yml]
   become: true
   gather_facts: false
   tasks:
@@ -107,6 +120,7 @@
             name: northbound.ovn.ovn_controller
           vars:
             ovn_controller_state: absent
+            __ovn_controller_was_registered: "{{ inventory_hostname in __ovn_registered_hosts }}"
           when: inventory_hostname in groups['ovn_remove_there'] | default([])
       rescue:
         - name: End with the reason
@@ -125,5 +139,5 @@
       northbound.ovn.internal_answer:
         lines: >-
           {{ __ovn_run | northbound.ovn.internal_plan('chassis_removal_answer', __ovn_hosts, groups, __ovn_southbound_has | default({}),
-             ovn_tls | default(true) | bool) }}
+             __ovn_lock_outs, __ovn_hosts | select('in', __ovn_hosts_of_other_groups) if ovn_tls | default(true) | bool else []) }}
       run_once: true

@@ -6,7 +6,7 @@
 #   ansible-playbook northbound.ovn.rotate_certificates -e ovn_rotate_certificates_authority=true     replaces the CA
 #   ansible-playbook northbound.ovn.rotate_certificates -e ovn_rotate_certificates_leaked=true        makes all previous certificates invalid
 #
-# The last command is for leaked keys, stolen hosts and removed hosts. It also ends the connections that were opened with previous certificates.
+# The last command is for leaked keys and stolen hosts. It also ends the connections that were opened with previous certificates.
 # docs/guides/certificates.md describes the steps, and how to use certificates from another CA.
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/inventory.yml

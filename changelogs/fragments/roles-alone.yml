@@ -9,7 +9,6 @@ security_fixes:
   - ovn_databases - reject chassis certificates at the Northbound also if the location of the CA is set only for the ``ovn_pki`` role.
   - ovn_controller, ovn_ipsec - turn tunnel encryption on or off according to ``ovn_ipsec``, as ``deploy`` does.
 minor_changes:
-  - deploy, ovn_pki - print the date by which the certificates must be renewed.
   - ovn_pki - copy the CA to all central hosts with ``ovn_pki_ca_copies``, as ``deploy`` does.
   - roles - gather the facts that they need, and name the inventory lines to add if a group is missing.
 bugfixes:

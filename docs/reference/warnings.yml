@@ -400,6 +400,9 @@
     listener_elsewhere:
       level: inform
       meaning: A server does not listen on the address that the other roles use.
+    removed_host_has_access:
+      level: inform
+      meaning: A server still accepts the certificates of a removed host.
     port_on_other_chassis:
       level: stop
       meaning: "`vif` attaches a port that is running on another chassis."

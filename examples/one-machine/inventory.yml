@@ -4,8 +4,6 @@ all:
     ansible_user: root
     ansible_python_interpreter: /usr/bin/python3
     ovn_address: "{{ ansible_host }}"
-    ovn_pki_days: 3650 # certificates do not renew themselves
-    ovn_pki_ca_days: 7300
     ovn_controller_podman: true
     ovn_controller_libvirt: true
     ovn_controller_jump: true

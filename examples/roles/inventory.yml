@@ -4,9 +4,6 @@ all:
     ansible_user: root # or a user with sudo
     ansible_python_interpreter: /usr/bin/python3
     ovn_address: "{{ ansible_host }}" # must be an IP address
-    ovn_pki_days: 3650 # certificates do not renew themselves
-    ovn_pki_ca_days: 7300
-    ovn_pki_ca_copies: true # the CA survives the loss of a controller
 
 controllers:
   hosts:

@@ -6,10 +6,6 @@ all:
     lab_suite: trixie
     lab_net: "10.190"
 
-    ovn_pki_days: 3650
-    ovn_pki_ca_days: 7300
-    ovn_pki_ca_copies: true
-
 controllers:
   hosts:
     c1: {ansible_host: "{{ lab_prefix }}-c1"}

@@ -26,5 +26,4 @@ lab:
     lab_links: "{{ [lab_prefix ~ '-ext:interface_name=ext0'] if inventory_hostname in ['h1', 'h2', 'r1'] else [] }}"
     ovn_controller_gateway: true
     ovn_controller_bridge_mappings: [{network: public, bridge: br-ex, interfaces: [ext0]}]
-    ovn_pki_ca_copies: true
     ovn_firewall_clients: []

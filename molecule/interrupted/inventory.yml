@@ -18,4 +18,3 @@ lab:
   vars:
     ovn_databases_election_timer: 4000
     ovn_firewall_clients: []
-    ovn_pki_ca_copies: true

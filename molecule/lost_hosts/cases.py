@@ -192,7 +192,7 @@ def test_fresh_start_after_lost_databases(site):
 
 def test_first_central_host_is_lost_with_the_only_ca(site):
     site.set_group("ovn_central", *CENTRAL)
-    site.playbook("add_member -e ovn_host=c2,c3")
+    site.playbook("add_member -e ovn_host=c2,c3 -e ovn_pki_ca_copies=false")
     assert not site.works("c2", PROOFS["ca"])
     site.reinstall("c1")
     assert "No central host has the CA" in site.playbook("health", status=2)
@@ -207,7 +207,6 @@ def test_first_central_host_is_lost_with_the_only_ca(site):
 
 def test_redundant_site(site):
     attach(site, "h3")
-    site.set_variables(ovn_pki_ca_copies=True)
     site.playbook("deploy")
     site.playbook("backup -e ovn_backup_copy=ovn_central")
     assert "Nothing was changed." in site.playbook("deploy")

@@ -13,7 +13,6 @@
             name: northbound.ovn.ovn_pki
             tasks_from: copy_ca
           when:
-            - ovn_pki_ca_copies | default(ovn_production | default(false)) | bool
             - ovn_tls | default(true) | bool
             - ovn_pki_mode | default('authority') == 'authority'
       rescue:

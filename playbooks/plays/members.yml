@@ -129,6 +129,40 @@
           vars:
             __ovn_state: Some of the departing members may be removed already, and no new one has joined.
 
+# Before the deployment, so that it gives the new CA certificate to all chassis, and new certificates to replaced hosts.
+- name: Lock out the certificates of departing members
+  hosts: ovn_central{{ __ovn_not_unreachable }}
+  strategy: ansible.builtin.linear
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [../vars/hosts.yml, ../vars/members.yml, ../vars/together.yml]
+  tasks:
+    - name: Lock out the certificates of departing members
+      when: __ovn_no_host_has_failed and __ovn_operation != 'add' and ovn_tls | default(true) | bool
+      block:
+        - name: Lock out the certificates
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_pki
+            tasks_from: lock_out
+          vars:
+            __ovn_pki_removed_hosts: "{{ __ovn_hosts }}"
+            __ovn_pki_removed_in_use: "{{ __ovn_hosts if __ovn_steps.changes else [] }}"
+          when: __ovn_operation == 'remove' or __ovn_steps.changes
+
+        - name: Delete the keys of reachable hosts
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_pki
+            tasks_from: delete_keys
+          when:
+            - inventory_hostname in __ovn_steps.going
+            - __ovn_pki_authority.authorities | default([]) | length > 0
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: ../tasks/stopped.yml
+          vars:
+            __ovn_state: The departing members are removed, but their certificates may still be valid.
+
 # Check mode cannot predict how a host joins that must leave first.
 - name: Deploy the inventory
   import_playbook: ../deploy.yml
@@ -146,5 +180,5 @@
   tasks:
     - name: Show the answer
       northbound.ovn.internal_answer:
-        lines: "{{ __ovn_run | northbound.ovn.internal_plan('members_answer', __ovn_steps | default({}), ovn_tls | default(true) | bool) }}"
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('members_answer', __ovn_steps | default({}), __ovn_lock_outs) }}"
       run_once: true

@@ -13,13 +13,6 @@
     tasks_from: read_ca
   when: ovn_tls | default(true) | bool
 
-- name: Compare the restricted certificate of the CA
-  ansible.builtin.import_role:
-    name: northbound.ovn.ovn_pki
-    tasks_from: restrict_ca
-  check_mode: true
-  when: ovn_tls | default(true) | bool
-
 - name: Find the hosts that may reach the databases
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_firewall
@@ -32,7 +25,7 @@
     manage_packages: "{{ __ovn_names_manage_packages }}"
     listeners: "{{ __ovn_databases_listeners }}"
     addresses: "{{ [ovn_databases_address] + ovn_databases_listen_addresses }}"
-    files: "{{ {__ovn_names_closed_ca_cert: __ovn_central_restricted} if __ovn_central_restricted else {} }}"
+    files: "{{ {__ovn_names_closed_ca_cert: __ovn_pki_restricted} if __ovn_pki_restricted else {} }}"
     links: "{{ {__ovn_names_closed_ca_cert: ovn_databases_ca_cert} if ovn_databases_tls | bool and ovn_pki_mode == 'provided' else {} }}"
     selinux: "{{ __ovn_names_own.selinux }}"
     host_certificate: "{{ __ovn_pki_wanted if __ovn_names_tls else omit }}"

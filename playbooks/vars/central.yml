@@ -7,8 +7,7 @@ __ovn_central_covered: >-
      and ovn_databases_tls | bool == __ovn_names_tls
      and (not __ovn_names_tls or __ovn_central_certified) }}
 __ovn_central_certified: >-
-  {{ __ovn_pki_problems | length == 0 and (ovn_pki_mode == 'provided' or (__ovn_central_restricted | length > 0 and __ovn_pki_restricted is not changed)) }}
-__ovn_central_restricted: "{{ __ovn_pki_restricted.certificates | default('') }}"
+  {{ __ovn_pki_problems | length == 0 and (ovn_pki_mode == 'provided' or (__ovn_pki_restricted | length > 0 and not __ovn_pki_authority.is_outdated)) }}
 
 __ovn_central_ports: "{{ __ovn_databases_databases | map(attribute='ports') | flatten }}"
 

@@ -21,7 +21,7 @@ __ovn_pki_remaining:
        'This run has completed an earlier replacement of the CA. If the key was compromised after that one had begun, run the playbook again.' }}
   - >-
     {{ 'Copy ' ~ ovn_pki_ca_directory | default('/etc/ovn/pki') ~ ' of the CA host to a safe place again.'
-       if ovn_pki_mode | default('authority') == 'authority' and not ovn_pki_ca_copies | default(ovn_production | default(false)) | bool else '' }}
+       if ovn_pki_mode | default('authority') == 'authority' and __ovn_pki_stored is undefined else '' }}
   - Give new certificates to clients outside the inventory.
   - >-
     {{ 'Replace the CA certificate of this site in ovn_interconnect_ca_certs of all sites, and run northbound.ovn.interconnect there. Until then, they accept

@@ -26,10 +26,10 @@ __ovn_sets_ipsec: >-
      or (groups['ovn_central'] | default([]) + groups['ovn_chassis'] | default([])) | map('extract', hostvars | default({}))
         | selectattr('ovn_ipsec', 'defined') | list | length > 0 }}
 
+# Whether the CA can be on more than one host.
 __ovn_has_ca_copies: >-
-  {{ ovn_pki_ca_copies | default(ovn_production | default(false)) | bool
-     or groups['ovn_central'] | default([]) | map('extract', hostvars | default({}))
-        | map(attribute='ovn_pki_ca_copies', default=ovn_production | default(false)) | map('bool') is any }}
+  {{ groups['ovn_central'] | default([]) | length > 1 or ovn_pki_ca_host is defined
+     or groups['ovn_central'] | default([]) | map('extract', hostvars | default({})) | selectattr('ovn_pki_ca_host', 'defined') | list | length > 0 }}
 
 # The end of a pattern that excludes the hosts of tasks/unreachable.yml.
 __ovn_not_unreachable: "{{ ':!ovn_unreachable' if 'ovn_unreachable' in groups else '' }}"

@@ -14,7 +14,7 @@ __ovn_rules:
       ovn_host is {{ ovn_host }}, but may only select hosts of the group ovn_central: {{ groups['ovn_central'] | join(', ') }}.
   - holds: >-
       {{ __ovn_operation != 'remove' or groups['ovn_central'] | first not in __ovn_hosts or ovn_pki_ca_host is defined or not __ovn_names_tls
-         or ovn_pki_mode | default('authority') != 'authority' or ovn_pki_ca_copies | default(ovn_production | default(false)) | bool }}
+         or ovn_pki_mode | default('authority') != 'authority' or ovn_pki_ca_copies | default(true) | bool }}
     message: >-
       {{ groups['ovn_central'] | first }} has the CA that signs all certificates, because it is the first host of ovn_central. Set in the inventory where
       the CA is from now on: ovn_pki_ca_host={{ groups['ovn_central'] | first }} leaves it there. To move it, copy

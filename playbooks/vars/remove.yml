@@ -69,7 +69,8 @@ __ovn_certificates: >-
 # Files that nothing can recreate: databases, and the CA of the role ovn_pki. They are moved to __ovn_aside. The directory of the CA may have other files.
 __ovn_data: "{{ ['/var/lib/ovn/ovn*_db.db*'] + (__ovn_authority if __ovn_issued else []) }}"
 __ovn_authority: >-
-  {{ [ovn_pki_ca_directory | default('/etc/ovn/pki')] | product(['/ca.pem', '/ca-key.pem', '/ca-without-chassis.pem'], ['', '.old', '.new']) | map('join') }}
+  {{ [ovn_pki_ca_directory | default('/etc/ovn/pki')]
+     | product(['/ca.pem', '/ca-key.pem', '/ca-without-chassis.pem', '/ca-without-removed.pem', '/removed.json'], ['', '.old', '.new']) | map('join') }}
 __ovn_aside: "{{ __ovn_backups }}/removed-{{ __ovn_removal.time }}"
 # Moves files into a new directory. The one above it may belong to another user, who could replace the new one by a link, for instance to units of systemd.
 __ovn_moving: |

@@ -60,11 +60,13 @@ EXAMPLES = r"""
 
 RETURN = r"""
 ca:
-  description: The fingerprints of the C(current) and C(next) CA, if the host has their keys, and a C(digest).
+  description:
+    - The key IDs of the C(current) and C(next) CA, if the host has their keys.
+    - Also contains when the CA C(expires), the C(removed) hosts, and a C(digest) of the files.
   returned: success
   type: dict
 trusted:
-  description: The fingerprints of the certificates in O(ca_cert).
+  description: The key IDs of the certificates in O(ca_cert).
   returned: success
   type: list
   elements: str
@@ -92,7 +94,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.ca_copy
     export_ca,
     import_ca,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import certificates, fingerprint
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files import certificates, key_id
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.foreign_ca import read_foreign_ca
 from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
@@ -115,7 +117,7 @@ def copy(module: AnsibleModule) -> dict[str, Any]:
     result: dict[str, Any] = {
         "changed": imports if module.check_mode else after != before,
         "ca": after._asdict(),
-        "trusted": [fingerprint(pem) for pem in _certificates_in(params["ca_cert"])],
+        "trusted": [key_id(run, pem) for pem in _certificates_in(params["ca_cert"])],
         "certificate": "".join(_certificates_in(params["certificate"])[:1]),
     }
     if params["recipient"]:

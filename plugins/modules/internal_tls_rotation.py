@@ -18,13 +18,14 @@ requirements:
 options:
   step:
     description:
-      - The step. Except for V(trust), it fails if the key and the certificates would not match afterward.
+      - The step. Except for V(trust) and V(refresh), it fails if the key and the certificates would not match.
       - V(trust) - add the new CA certificates to the trusted ones.
       - V(certificate) - activate the new key and certificate, or make the daemons load a replaced certificate.
       - V(distrust) - trust only the new CA certificates.
       - V(install) - write the given certificates, activate the new key and delete the old one. Always reports a change.
+      - V(refresh) - replace trusted and staged CA certificates with the given ones for the same keys.
     type: str
-    choices: [trust, certificate, distrust, install]
+    choices: [trust, certificate, distrust, install, refresh]
     required: true
   private_key:
     description: Path of the private key.
@@ -42,7 +43,7 @@ options:
     description: The certificate of the new key, in PEM format. Required with O(step=install).
     type: str
   ca_cert_content:
-    description: The CA certificates to trust, in PEM format. Required with O(step=install).
+    description: The CA certificates to trust, in PEM format. Required with O(step=install) and O(step=refresh).
     type: str
 extends_documentation_fragment:
   - northbound.ovn._attributes
@@ -81,7 +82,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.files i
     read_certificate,
     write_certificates,
 )
-from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.rotation import keep_old, staged, untrusted
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.rotation import (
+    keep_old,
+    refreshed,
+    staged,
+    untrusted,
+)
 from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
@@ -105,6 +111,23 @@ def trust(module: AnsibleModule, files: Files) -> dict[str, Any]:
     if not module.check_mode:
         write_certificates(module, ca_cert, both)
     return {ca_cert: [fingerprint(pem) for pem in both]}
+
+
+def refresh(module: AnsibleModule, files: Files) -> dict[str, Any]:
+    """Update the certificates of the CAs that the host trusts or is about to trust; return the new content."""
+    current = PEM.findall(module.params["ca_cert_content"])
+    after = {}
+    for path in (files.ca_cert, f"{files.ca_cert}.new"):
+        if not os.path.exists(path):
+            continue
+        trusted = certificates(path)
+        wanted = refreshed(module.run_command, trusted, current)
+        if wanted == trusted:
+            continue
+        if not module.check_mode:
+            write_certificates(module, path, wanted)
+        after[path] = [fingerprint(pem) for pem in wanted]
+    return after
 
 
 def replace(module: AnsibleModule, files: Files, paths: list[str]) -> dict[str, Any]:
@@ -194,7 +217,7 @@ def install(module: AnsibleModule, files: Files) -> dict[str, Any]:
     write_certificates(module, f"{files.certificate}.new", issued)
     activate(module, files)
     protect(files)  # the umask decides the mode of a file that replaces none
-    # Its certificate is valid until it expires, and can have had more rights than the new one.
+    # Its certificate is still valid, and can have had more rights than the new one.
     with suppress(FileNotFoundError):
         os.unlink(f"{files.private_key}.old")
     return after
@@ -203,13 +226,15 @@ def install(module: AnsibleModule, files: Files) -> dict[str, Any]:
 def rotate(module: AnsibleModule) -> dict[str, Any]:
     """Carry out one step of a rotation."""
     files = Files(module.params["private_key"], module.params["certificate"], module.params["ca_cert"])
-    before = {path: content(path) for path in (files.certificate, files.ca_cert)}
+    before = {path: content(path) for path in (files.certificate, files.ca_cert, f"{files.ca_cert}.new")}
     if module.params["step"] == "trust":
         after = trust(module, files)
     elif module.params["step"] == "distrust":
         after = replace(module, files, [files.ca_cert])
     elif module.params["step"] == "install":
         after = install(module, files)
+    elif module.params["step"] == "refresh":
+        after = refresh(module, files)
     else:
         after = activate(module, files)
     result: dict[str, Any] = {"changed": bool(after)}
@@ -221,14 +246,21 @@ def rotate(module: AnsibleModule) -> dict[str, Any]:
 def main() -> None:
     module = KeyPathModule(
         argument_spec={
-            "step": {"type": "str", "choices": ["trust", "certificate", "distrust", "install"], "required": True},
+            "step": {
+                "type": "str",
+                "choices": ["trust", "certificate", "distrust", "install", "refresh"],
+                "required": True,
+            },
             "private_key": {"type": "path", "default": "/etc/ovn/tls/key.pem", "no_log": False},
             "certificate": {"type": "path", "default": "/etc/ovn/tls/cert.pem"},
             "ca_cert": {"type": "path", "default": "/etc/ovn/tls/ca.pem"},
             "certificate_content": {"type": "str"},
             "ca_cert_content": {"type": "str"},
         },
-        required_if=[("step", "install", ("certificate_content", "ca_cert_content"))],
+        required_if=[
+            ("step", "install", ("certificate_content", "ca_cert_content")),
+            ("step", "refresh", ("ca_cert_content",)),
+        ],
         supports_check_mode=True,
     )
     guarded(module, lambda: rotate(module))

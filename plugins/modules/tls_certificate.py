@@ -13,6 +13,8 @@ description:
   - Signs a certificate for a public key. The task's options determine everything else in the certificate, so the host
     that owns the key cannot choose its name or its permissions, as it could with a certificate request.
   - Run the module on the host that holds the CA. The module writes no file, and returns a new certificate each time.
+  - If a removed host had the same common name, the subject begins with a mark such as C(OU=generation 2). The servers
+    then accept the new certificate, and still reject those of the removed host.
 author:
   - The northbound.ovn authors (@northbound-ovn)
 requirements:
@@ -63,7 +65,7 @@ options:
   days:
     description: Days for which the certificate is valid.
     type: int
-    default: 365
+    default: 3650
 extends_documentation_fragment:
   - northbound.ovn._attributes.info
 seealso:
@@ -100,6 +102,7 @@ quick_start()
 import contextlib
 import importlib.util
 import ipaddress
+import os
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
@@ -108,7 +111,7 @@ with contextlib.suppress(ImportError):
     from cryptography import x509
     from cryptography.hazmat.primitives import serialization
     from cryptography.hazmat.primitives.asymmetric import ec, rsa
-    from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
+    from cryptography.x509.oid import ExtendedKeyUsageOID
 
     USAGES = {"server": ExtendedKeyUsageOID.SERVER_AUTH, "client": ExtendedKeyUsageOID.CLIENT_AUTH}
     NAMES: dict[str, Any] = {"DNS": x509.DNSName, "URI": x509.UniformResourceIdentifier, "email": x509.RFC822Name}
@@ -117,6 +120,7 @@ from ansible.module_utils.basic import missing_required_lib
 from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import InvalidValue
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls import ca
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.names import CHASSIS
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.removed import canonical_name, read_removed
 from ansible_collections.northbound.ovn.plugins.module_utils._task.key_options import KeyPathModule
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
 
@@ -161,10 +165,11 @@ def sign(params: dict[str, Any]) -> str:
     """Return the signed certificate."""
     issuer, ca_key = ca.read(params["ca_cert"], params["ca_key"])
     key = public_key(params["public_key"])
-    subject = [(NameOID.ORGANIZATION_NAME, params["organization"]), (NameOID.COMMON_NAME, params["common_name"])]
+    removed = read_removed(os.path.dirname(params["ca_cert"]))
+    generation = removed.get(canonical_name(params["common_name"]), 0) + 1
     now = datetime.now(timezone.utc)
     try:
-        name = x509.Name([x509.NameAttribute(oid, text) for oid, text in subject if text])
+        name = ca.subject(params["common_name"], params["organization"], generation)
         builder = x509.CertificateBuilder(
             issuer.subject, name, key, x509.random_serial_number(), now - LATE, now + timedelta(days=params["days"])
         )
@@ -201,7 +206,7 @@ def main() -> None:
                 "default": ["server", "client"],
             },
             "northbound": {"type": "bool", "default": True},
-            "days": {"type": "int", "default": 365},
+            "days": {"type": "int", "default": 3650},
         },
         supports_check_mode=True,
     )

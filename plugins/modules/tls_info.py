@@ -73,6 +73,12 @@ options:
     description: Number of days for which the certificates must still be valid.
     type: int
     default: 0
+  lifetime:
+    description:
+      - Number of days for which the certificate must have been issued. At least a third of this time must be left.
+      - Not checked by default.
+    type: int
+    version_added: 1.0.0
   endpoints:
     description: Servers on this host that must present this certificate, for instance V(ssl:192.0.2.1:6641).
     type: list
@@ -136,13 +142,14 @@ authority:
   returned: success
   type: str
 authorities:
-  description: CA certificates in O(ca_cert).
+  description: CA certificates in O(ca_cert). Certificates of the same CA have the same C(key_id).
   returned: success
   type: list
   elements: dict
   sample:
     - common_name: OVN CA
       fingerprint: 5b0c1f0d6a3f4be2a7b8c9d0e1f2031425364758697a8b9cadbecfd0e1f20314
+      key_id: 9d41c7e0b2a85f3613c4d5e6f708192a3b4c5d6e7f8091a2b3c4d5e6f7081920
       not_after: Dec 14 06:02:10 2036 GMT
       days_old: 0
       days_left: 3649
@@ -186,6 +193,7 @@ def main() -> None:
             "writers": {"type": "list", "elements": "str"},
             "authority": {"type": "str"},
             "valid_days": {"type": "int", "default": 0},
+            "lifetime": {"type": "int"},
             "endpoints": {"type": "list", "elements": "str", "default": []},
             "peers": {"type": "list", "elements": "str", "default": []},
             "timeout": {"type": "int", "default": 10},
@@ -202,7 +210,7 @@ def main() -> None:
     else:
         examine(module.run_command, files, options)
         if waiting:
-            examine(module.run_command, waiting, {**options, "authority": None, "writers": None})
+            examine(module.run_command, waiting, {**options, "authority": None, "writers": None, "lifetime": None})
             accepted = accepts_current(module.run_command, files)
     files.problems += malformed(params["endpoints"] + params["peers"])
     if not files.problems:

@@ -40,7 +40,6 @@ def deploy(collections: Path) -> Cost:
     """Run the playbook of the collection in this directory."""
     path = f"ANSIBLE_COLLECTIONS_PATH={collections}:{os.environ['OVN_CACHE']}/collections"
     command = ["tools/lab", "basic", "env", path, "ansible-playbook", "northbound.ovn.deploy"]
-    command.append("--extra-vars=ovn_pki_ca_copies=false")  # the default, which the scenario changes
     before = os.times()
     output = subprocess.run(command, cwd=ROOT, stdout=subprocess.PIPE, text=True, check=True).stdout
     after = os.times()

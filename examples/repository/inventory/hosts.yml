@@ -3,9 +3,6 @@ all:
   vars:
     ansible_user: root # or a user with sudo
     ansible_python_interpreter: /usr/bin/python3
-    ovn_pki_days: 3650 # certificates do not renew themselves
-    ovn_pki_ca_days: 7300
-    ovn_pki_ca_copies: true # the CA survives the loss of a central host
     ovn_controller_datapath: netdev # only for the demo, which has no kernel module
     ovn_controller_encap_interface: phy0 # without it, the tunnels use ovn_address
 

@@ -10,9 +10,10 @@
   ansible.builtin.include_tasks: operate.yml
   vars: {operation: {playbook: remove_member, members: five, options: [-eovn_host=c5], refuses: "this run does not reach c4", look: [c1, c5]}}
 
-- name: Check that the host of the CA is not removed
+- name: Check that the only host with the CA is not removed
   ansible.builtin.include_tasks: operate.yml
-  vars: {operation: {playbook: remove_member, members: five, options: [-eovn_host=c1], refuses: "ovn_pki_ca_host=c1 leaves it there", look: [c1]}}
+  vars:
+    operation: {playbook: remove_member, members: five, options: [-eovn_host=c1, -eovn_pki_ca_copies=false], refuses: "ovn_pki_ca_host=c1 leaves", look: [c1]}
 
 - name: Start the streams
   ansible.builtin.include_tasks: ../../resources/streams/begin.yml

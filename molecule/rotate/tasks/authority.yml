@@ -6,7 +6,7 @@
     run:
       playbook: rotate_certificates
       options: [--extra-vars=ovn_rotate_certificates_authority=true, --extra-vars=ovn_rotate_certificates_age=0, --extra-vars=ovn_host=h1]
-      refuses: "Nothing was changed. .* leaves out 4 \\(c1, c2, c3, h2\\)"
+      refuses: "Nothing was changed. .* leaves out 5 \\(c1, c2, c3, h2, h3\\)"
 
 - name: Check that the CA is not replaced while a host is unreachable
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml

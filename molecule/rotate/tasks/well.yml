@@ -8,10 +8,10 @@
   ansible.builtin.assert:
     that:
       - lab_health.healthy
-      - lab_health.state is contains('2 of 2 chassis are up to date')
+      - lab_health.state is contains('3 of 3 chassis are up to date')
       - lab_health.state | select('search', '3 of 3 servers respond') | length == 2
       - lab_health.state | select('search', 'ovn-northd is active on c') | length == 1
-      - lab_run.stdout is search('ok       2 of 2 chassis')
+      - lab_run.stdout is search('ok       3 of 3 chassis')
     fail_msg: "{{ lab_health | to_nice_json }}"
   vars:
     lab_health: "{{ lookup('ansible.builtin.file', lab_cache ~ '/health.json') | from_json }}"

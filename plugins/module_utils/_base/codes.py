@@ -115,6 +115,7 @@ INFORM = [
     "port_names_reused",
     "prune_breaks_reference",
     "releases_mixed",
+    "removed_host_has_access",
     "removed_row_in_use",
     "reserved_address",
     "route_repeated",

@@ -66,3 +66,14 @@
     name: northbound.ovn.ovn_ipsec
     tasks_from: remove_policy
   when: ovn_controller_state == 'absent'
+
+- name: Lock out the certificates of the removed chassis
+  ansible.builtin.include_role:
+    name: northbound.ovn.ovn_pki
+    tasks_from: depart
+  vars:
+    __ovn_pki_was_in_use: "{{ 'ovn-remote' in __ovn_controller_before.row.external_ids | default({}) or __ovn_controller_was_registered | default(false) }}"
+  when:
+    - ovn_controller_state == 'absent'
+    - ovn_controller_tls | bool and groups['ovn_central'] | default([]) | length > 0
+    - "'ovn_chassis' in group_names or 'ovn-remote' in __ovn_controller_before.row.external_ids | default({})"

@@ -58,3 +58,15 @@
 - name: Back up databases that have no backup
   ansible.builtin.import_tasks: first_backup.yml
   tags: [ovn_databases_backup]
+
+# A host that also stops being a chassis needs its certificate until the ovn_controller role has removed its rows.
+- name: Lock out the certificates of the removed member
+  ansible.builtin.include_role:
+    name: northbound.ovn.ovn_pki
+    tasks_from: depart
+  vars:
+    __ovn_pki_was_in_use: "{{ __ovn_databases_plan.actions.OVN_Southbound[inventory_hostname].action in ['leave', 'retire'] }}"
+  when:
+    - ovn_databases_state == 'absent'
+    - ovn_databases_tls | bool and __ovn_databases_group == 'ovn_central'
+    - not ('ovn_chassis' in group_names and ovn_controller_state | default('present') == 'absent')

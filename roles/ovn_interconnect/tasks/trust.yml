@@ -17,5 +17,5 @@
 - name: Write the CA certificates of all sites
   ansible.builtin.copy:
     dest: "{{ __ovn_interconnect_ca_cert }}"
-    content: "{{ ([__ovn_interconnect_own.stdout] + ovn_interconnect_ca_certs) | map('trim') | unique | join('\n') }}\n"
+    content: "{{ __ovn_interconnect_own.stdout | northbound.ovn.internal_plan('interconnect_trust', ovn_interconnect_ca_certs) }}"
     mode: "0644"

@@ -13,7 +13,7 @@ __ovn_ipsec_list:
     # strongSwan reads the certificate only when it starts. During a restart, the tunnels exchange no packets for some seconds.
     - name: monitor
       packages: [openvswitch-ipsec]
-      watches: ["{{ __ovn_ipsec_files.certificate }}"]
+      watches: ["{{ __ovn_ipsec_files.certificate }}", "{{ __ovn_ipsec_files.ca_cert }}"]
       services:
         - {name: openvswitch-ipsec}
 

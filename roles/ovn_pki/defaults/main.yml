@@ -17,22 +17,21 @@ ovn_pki_subject_alt_names:
 ovn_pki_group: ""
 
 # What the certificate is valid for. Chassis and clients have no server, so their certificates cannot pass for that of a database.
-ovn_pki_usages: "{{ ['client'] if inventory_hostname in __ovn_pki_without_servers else ['server', 'client'] }}"
+ovn_pki_usages: "{{ ['client'] if __ovn_pki_has_no_server else ['server', 'client'] }}"
 
 # Whether the certificate opens the Northbound and the databases of the interconnection. Chassis, relays and VTEPs do not need them.
-ovn_pki_northbound: >-
-  {{ inventory_hostname in __ovn_pki_members + groups['ovn_clients'] | default([]) or inventory_hostname not in __ovn_pki_southbound }}
+ovn_pki_northbound: "{{ __ovn_pki_is_member or 'ovn_clients' in group_names or not __ovn_pki_uses_southbound }}"
 
-# Days for which a certificate is valid, and days before its expiry on which it is renewed.
-ovn_pki_days: 365
+# Days for which a certificate is valid. It is renewed in the last third of this time, and at the latest ovn_pki_renew_days before it expires.
+ovn_pki_days: 3650
 ovn_pki_renew_days: 30
 
 # The CA: on a managed host, never on the controller.
 ovn_pki_ca_host: "{{ groups['ovn_central'] | default([]) | first | default('') }}"
-ovn_pki_ca_copies: "{{ ovn_production | default(false) | bool }}" # whether every central host has a copy
+ovn_pki_ca_copies: "{{ ovn_pki_ca_host in groups['ovn_central'] | default([]) }}" # whether every central host has a copy
 ovn_pki_ca_directory: /etc/ovn/pki
 ovn_pki_ca_common_name: OVN CA
-ovn_pki_ca_days: 3650
+ovn_pki_ca_days: 7300
 
 # An existing CA to import instead of creating one: its certificate on the CA host, and its key on the control node.
 ovn_pki_import_ca_cert: ""

@@ -4,8 +4,8 @@ argument_specs:
     short_description: Issue TLS certificates for OVN daemons
     description:
       - Sets up a private key, a certificate and the CA certificate on every host.
-      - Each host generates its own key, which never leaves the host. The CA key is generated on O(ovn_pki_ca_host), and is copied to the other central hosts
-        only if you set O(ovn_pki_ca_copies). The role stores no keys or certificates on the control node.
+      - Each host generates its own key, which never leaves the host. The CA key is generated on O(ovn_pki_ca_host), and is copied to the other central hosts.
+        The role stores no keys or certificates on the control node.
     author: [The northbound.ovn authors (@northbound)]
     version_added: 1.0.0
     options:
@@ -56,14 +56,15 @@ argument_specs:
         description:
           - Whether the certificate grants access to the Northbound and the interconnection databases. Defaults to V(false) for a host that is only in
             C(ovn_chassis), C(ovn_sb_relay) or C(ovn_vtep), and to V(true) for other hosts.
+          - The role refuses a new host that is in no OVN group, unless the inventory sets this variable.
           - If a program on a chassis, such as Incus, uses this certificate to write to the Northbound, add the chassis to the C(ovn_clients) group.
         type: bool
       ovn_pki_days:
-        description: Validity period of a new certificate, in days.
+        description: Lifetime of a certificate, in days. The role renews a certificate in the last third of this time, or if it has another lifetime.
         type: int
-        default: 365
+        default: 3650
       ovn_pki_renew_days:
-        description: The role renews a certificate that expires within this many days. With O(ovn_pki_mode=provided), the role rejects such a certificate.
+        description: The role always renews a certificate that expires within this many days. With O(ovn_pki_mode=provided), it rejects such a certificate.
         type: int
         default: 30
       ovn_pki_ca_host:
@@ -73,9 +74,8 @@ argument_specs:
         description:
           - Whether every central host keeps a copy of the CA, including its key.
           - The role signs with a copy while O(ovn_pki_ca_host) is unreachable or has lost the CA.
-          - With C(ovn_production), the default is V(true).
+          - Defaults to V(true), unless O(ovn_pki_ca_host) is outside the C(ovn_central) group.
         type: bool
-        default: false
       ovn_pki_import_ca_cert:
         description:
           - Path to an existing CA certificate on O(ovn_pki_ca_host). The role imports this CA instead of creating one, so that existing certificates remain
@@ -99,11 +99,12 @@ argument_specs:
         type: str
         default: OVN CA
       ovn_pki_ca_days:
-        description: Validity period of the CA certificate, in days.
+        description:
+          - Lifetime of the CA certificate, in days.
+          - The role extends the CA with the same key in the last third of this time, or if the CA has a shorter lifetime. It does not extend an imported CA.
         type: int
-        default: 3650
+        default: 7300
       # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
-      ovn_production: {type: bool, description: "Whether to use the production settings as defaults."}
       ovn_address: {type: str, description: "Shared variable. Management address of the host. For database hosts and relays, set it in the inventory."}
       ovn_system_id: {type: str, description: "Shared variable. Chassis name, and the common name in the host's certificate."}
       ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key. Defaults to V(/etc/ovn/tls/key.pem)."}

@@ -48,5 +48,3 @@
         selfsigned_not_before: -1h
         selfsigned_not_after: +{{ ovn_pki_ca_days }}d
         mode: "0644"
-        return_content: true
-      register: __ovn_pki_authority

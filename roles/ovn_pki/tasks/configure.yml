@@ -1,4 +1,9 @@
 ---
+- name: Check that the CA can be used
+  ansible.builtin.fail:
+    msg: "{{ inventory_hostname }} needs a certificate, but the CA on {{ __ovn_pki_signer }} cannot be used. {{ __ovn_pki_authority.msg | default('') }}"
+  when: __ovn_pki_authority is failed and __ovn_pki_authority is reachable
+
 - name: Check that no host has a certificate of a missing CA
   ansible.builtin.include_tasks: second_ca.yml
   run_once: true # reads the results of all hosts
@@ -24,6 +29,18 @@
     - not ansible_check_mode
     - __ovn_pki_authorities | length == 0
 
+- name: Extend the CA if necessary, and write its restricted certificates
+  ansible.builtin.include_tasks: update_ca.yml
+  when:
+    - not ansible_check_mode
+    - __ovn_pki_authority.is_outdated or __ovn_pki_authorities | length == 0
+
+- name: Update the trusted CA certificate
+  ansible.builtin.include_tasks: refresh.yml
+  when:
+    - not ansible_check_mode
+    - __ovn_pki_found.authorities | length > 0
+
 - name: Block the chassis at the database ports
   ansible.builtin.include_role:
     name: northbound.ovn.ovn_firewall
@@ -35,8 +52,10 @@
     - "'ovn_chassis' in group_names or 'ovn_vtep' in group_names"
 
 - name: Issue the host certificate
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/certificate.yml"
-  when: not ansible_check_mode
+  ansible.builtin.include_tasks: certificate.yml
+  when:
+    - not ansible_check_mode
+    - __ovn_pki_found.problems | length > 0
 
 # The ovn_databases role writes this file too, but cannot find a CA whose location is set only for this role.
 - name: Write the CA certificate that refuses chassis
@@ -44,4 +63,4 @@
   vars: {ovn_databases_ca_cert: "{{ ovn_pki_ca_cert }}"}
   when:
     - __ovn_pki_does_site_steps and not ansible_check_mode
-    - inventory_hostname in __ovn_pki_members
+    - __ovn_pki_is_member

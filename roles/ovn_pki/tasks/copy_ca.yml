@@ -1,26 +1,16 @@
 ---
-# Gives the hosts of this play the current CA. They need their own certificates first.
+# Gives the central hosts of this play the current CA, or all central hosts with __ovn_pki_copies_to_all. They need their own certificates first.
 - name: Compare the copies of the CA
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/find_copies.yml"
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/find_copies.yml"
+  run_once: true
+  when: __ovn_pki_finds_copies
 
-- name: Copy the CA
-  when:
-    - inventory_hostname in __ovn_pki_copies.outdated
-    - __ovn_pki_copies.outdated[inventory_hostname] | length > 0
-    - ovn_databases_state | default('present') == 'present'
-  block:
-    - name: Encrypt the CA for the host
-      northbound.ovn.internal_tls_ca_copy:
-        directory: "{{ ovn_pki_ca_directory }}"
-        recipient: "{{ __ovn_pki_copies.outdated[inventory_hostname] }}"
-      delegate_to: "{{ __ovn_pki_signer }}"
-      register: __ovn_pki_exported
-      no_log: true # a host key that leaks later would decrypt it
-
-    - name: Store the copy of the CA
-      northbound.ovn.internal_tls_ca_copy:
-        directory: "{{ ovn_pki_ca_directory }}"
-        content: "{{ __ovn_pki_exported.content }}"
-        private_key: "{{ ovn_pki_private_key }}"
-        certificate: "{{ ovn_pki_certificate }}"
-      register: __ovn_pki_copied
+- name: Send the CA to the hosts that lack it
+  ansible.builtin.include_tasks: "{{ role_path }}/tasks/send_ca.yml"
+  run_once: true
+  when: __ovn_pki_recipients | length > 0
+  vars:
+    # Check mode has not changed the source, so the copies still match it.
+    __ovn_pki_outdated: >-
+      {{ __ovn_pki_copies.recipients | list if ansible_check_mode and __ovn_pki_authority.is_outdated | default(false) else __ovn_pki_copies.outdated }}
+    __ovn_pki_recipients: "{{ __ovn_pki_outdated if __ovn_pki_copies_to_all | default(false) else __ovn_pki_outdated | select('in', ansible_play_hosts) }}"

@@ -4,7 +4,7 @@
     directory: "{{ ovn_pki_ca_directory }}"
     certificate: "{{ hostvars[item].ovn_tls_certificate | default(ovn_pki_certificate) }}"
     ca_cert: "{{ hostvars[item].ovn_tls_ca_cert | default(ovn_pki_ca_cert) }}"
-  loop: "{{ ([ovn_pki_ca_host] + groups['ovn_central'] | default([])) | unique | reject('in', groups['ovn_unreachable'] | default([])) }}"
+  loop: "{{ __ovn_pki_holders | reject('in', groups['ovn_unreachable'] | default([])) }}"
   delegate_to: "{{ item }}"
   run_once: true
   register: __ovn_pki_stored

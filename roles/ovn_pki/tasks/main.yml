@@ -15,6 +15,7 @@
   when:
     - ovn_pki_mode == 'authority'
     - __ovn_pki_found.problems | length > 0
+    - not __ovn_pki_departs
   tags: [ovn_pki_configure]
 
 - name: Copy the CA to the central hosts
@@ -25,18 +26,11 @@
   when:
     - __ovn_pki_does_site_steps
     - ovn_pki_mode == 'authority'
-    - ovn_pki_ca_copies | bool
+    - __ovn_pki_holders | length > 1
     - "'ovn_central' in group_names"
   tags: [ovn_pki_configure]
 
 - name: Verify the certificate
   ansible.builtin.import_tasks: verify.yml
-  tags: [ovn_pki_verify]
-
-- name: Show when the certificates expire
-  ansible.builtin.include_tasks:
-    file: expiry.yml
-    apply:
-      tags: [ovn_pki_verify]
-  when: __ovn_pki_does_site_steps and not ansible_check_mode
+  when: not __ovn_pki_departs
   tags: [ovn_pki_verify]

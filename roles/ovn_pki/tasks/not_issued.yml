@@ -6,8 +6,8 @@
       Start it, or set ovn_pki_ca_host to the host that has the CA.
   when: __ovn_pki_authority.unreachable | default(false)
 
-- name: Report the certificate that would be issued
+- name: Report the certificates that would be updated
   ansible.builtin.debug:
-    msg: "A certificate would be issued: {{ __ovn_pki_found.problems | join(' ') }}"
+    msg: "The certificates would be updated: {{ __ovn_pki_found.problems | join(' ') }}"
   changed_when: true
   when: ansible_check_mode

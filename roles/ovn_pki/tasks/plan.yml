@@ -6,7 +6,7 @@
     given:
       hosts: "{{ __ovn_pki_hosts | select('in', ansible_play_hosts) | list }}"
       age: "{{ __ovn_pki_age | int }}"
-      authorities: "{{ __ovn_pki_authorities | join('\n') }}"
+      signers: "{{ __ovn_pki_authority.authorities | default([]) | map(attribute='key_id') }}"
       replace: "{{ __ovn_pki_replace | bool }}"
       leaked: "{{ __ovn_pki_leaked | bool }}"
   register: __ovn_pki_plan

@@ -9,7 +9,7 @@
     that: __ovn_pki_authorities | length > 0
     fail_msg: >-
       Nothing was changed. The CA in {{ ovn_pki_ca_directory }} on {{ ovn_pki_ca_host }} cannot be read. Start that host, restore the
-      directory, or set ovn_pki_ca_host to the host that has the CA.
+      directory, or set ovn_pki_ca_host to the host that has the CA. {{ __ovn_pki_authority.msg | default('') }}
     quiet: true
   run_once: true
   when: ovn_pki_mode == 'authority'
@@ -39,6 +39,19 @@
 - name: Check that the control node can issue certificates
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/controller.yml"
   when: __ovn_pki_incomplete
+
+- name: Extend the CA if necessary
+  ansible.builtin.include_tasks: update_ca.yml
+  when:
+    - not ansible_check_mode
+    - __ovn_pki_authority.is_outdated | default(false)
+
+- name: Update the trusted CA certificate
+  ansible.builtin.include_tasks: refresh.yml
+  when:
+    - not ansible_check_mode
+    - ovn_pki_mode == 'authority'
+    - __ovn_pki_found.problems | length > 0
 
 - name: Stage the new certificates
   ansible.builtin.include_tasks: stage.yml

@@ -8,7 +8,7 @@
     path: "{{ ovn_pki_certificate }}"
   register: __ovn_pki_own
   ignore_unreachable: true
-  when: ovn_pki_mode == 'authority' and not __ovn_pki_authority.stdout | default('')
+  when: ovn_pki_mode == 'authority' and __ovn_pki_authorities | length == 0
 
 - name: Check that the CA exists if a host needs a certificate
   ansible.builtin.fail:

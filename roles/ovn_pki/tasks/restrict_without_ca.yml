@@ -2,8 +2,8 @@
 # The CA host has returned no restricted certificate: it has failed, is unreachable or has no CA, or the certificates are provided.
 - name: Check that the CA could be used
   ansible.builtin.fail:
-    msg: "{{ __ovn_pki_signer }}: {{ __ovn_pki_restricted.msg | default('') }}"
-  when: __ovn_pki_restricted is failed
+    msg: "{{ __ovn_pki_signer }}: {{ __ovn_pki_authority.msg | default('') }}"
+  when: __ovn_pki_authority is failed
 
 - name: Check whether this host has the restricted certificate of a CA in another location
   ansible.builtin.command:
@@ -12,7 +12,7 @@
   changed_when: false # it only reads
   failed_when: false # the next task handles a missing or different certificate
   check_mode: false
-  when: ovn_pki_mode == 'authority' and __ovn_pki_restricted.certificates is defined
+  when: ovn_pki_mode == 'authority' and __ovn_pki_authority.certificates is defined
 
 - name: Trust a provided or different CA without restriction
   ansible.builtin.file:
@@ -26,7 +26,7 @@
   ansible.builtin.stat:
     path: "{{ __ovn_names_closed_ca_cert }}"
   register: __ovn_pki_earlier
-  when: __ovn_pki_restricted.unreachable | default(false)
+  when: __ovn_pki_authority.unreachable | default(false)
 
 - name: Check that the servers of this host can refuse chassis
   ansible.builtin.fail:
@@ -34,5 +34,5 @@
       {{ inventory_hostname }} lacks {{ __ovn_names_closed_ca_cert }}, without which its databases would accept certificates of chassis, and the CA host
       {{ ovn_pki_ca_host }} is unreachable. Start it, or set ovn_pki_ca_host to the host that has the CA.
   when:
-    - __ovn_pki_restricted.unreachable | default(false)
+    - __ovn_pki_authority.unreachable | default(false)
     - not __ovn_pki_earlier.stat.exists

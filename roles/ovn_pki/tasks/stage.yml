@@ -7,7 +7,7 @@
   when: __ovn_pki_plan.authority
 
 - name: Read the certificates of both CAs
-  ansible.builtin.include_tasks: read_ca.yml
+  ansible.builtin.include_tasks: update_ca.yml
   when: __ovn_pki_plan.authority
 
 - name: Plan the certificates of the next CA

@@ -11,8 +11,8 @@
 - name: Trust the same CAs where chassis are refused
   ansible.builtin.include_tasks: restrict.yml
   when:
-    - __ovn_pki_step != 'certificate'
-    - inventory_hostname in __ovn_pki_members
+    - __ovn_pki_step != 'certificate' or not __ovn_pki_plan.replaces # the CA may have been extended
+    - __ovn_pki_is_member
 
 - name: Trust the same CAs in the interconnection
   ansible.builtin.include_role:
@@ -20,7 +20,7 @@
     tasks_from: trust
   when:
     - __ovn_pki_step != 'certificate'
-    - inventory_hostname in __ovn_pki_members
+    - __ovn_pki_is_member
     - ovn_interconnect_ca_certs | default([]) | length > 0
 
 - name: Check the certificate against running servers
@@ -37,3 +37,4 @@
     that: __ovn_pki_found.problems | length == 0
     fail_msg: "{{ __ovn_pki_found.problems | join('\n') }} The previous files have .old at the end of their names."
     quiet: true
+  when: not __ovn_pki_departs

@@ -196,22 +196,21 @@ def test_serial(directory):
 
 
 def test_hosts_outside_the_groups(directory):
-    """Only c1 is in ovn_central. A client keeps its access, and a chassis does not get it."""
+    """Only c1 is in ovn_central. No other host gets full access by omission."""
     own = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ovn_address": "127.0.0.1"}
     (directory / "central.yml").write_text(yaml.safe_dump({"ovn_central": {"hosts": {"c1": own}}}))
-    access = {"ansible.builtin.debug": {"msg": "northbound={{ ovn_pki_northbound }}"}, "tags": "always"}
     together = play_of("ovn_pki")
     together["tasks"][0]["block"] += play_of("ovn_controller")["tasks"][0]["block"]
     plays = {
-        "client": play_of("ovn_pki", post_tasks=[access]),
+        "client": play_of("ovn_pki"),
         "chassis": play_of("ovn_controller"),
         "together": together,
     }
     outputs = run_plays(directory, plays, groups=[], options=["-icentral.yml"])
 
-    assert FAILED not in outputs["client"]
-    assert "northbound=True" in outputs["client"]
-    assert "h1: is in no OVN group" in outputs["client"]
+    assert "No certificate was changed" in outputs["client"]
+    assert "ovn_clients: {children: {machines: {}}}" in outputs["client"]
+    assert "h1 is in no OVN group" in outputs["client"]
     assert "The chassis was not changed" in outputs["chassis"]
     assert "No certificate was changed" in outputs["together"]
     for name in ("chassis", "together"):

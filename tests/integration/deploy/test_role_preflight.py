@@ -65,7 +65,7 @@ def run_role(
 def test_invalid_address_replaces_no_certificate(directory: Path, address: str, reason: str) -> None:
     output = run_role(directory, "ovn_pki", ovn_address=address)
     assert reason in output
-    assert "would be issued" not in output, "the other host must not change either"
+    assert "would be updated" not in output, "the other host must not change either"
 
 
 @pytest.mark.slow

@@ -17,6 +17,7 @@ from typing import Any
 import pytest
 import yaml
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.installation.old_hosts import UNRECORDED
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.ca_copy import CA_FILES
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.removal.plan import removal_plan
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.removal.script import LIST, removal_script
 from ansible_collections.northbound.ovn.tests.support.playbooks import run_playbooks
@@ -347,10 +348,7 @@ def test_files_of_the_ca(tmp_path: Path) -> None:
 
 
 def _files_of_the_ca() -> set[str]:
-    texts = [path.read_text() for path in ROOT.glob("roles/ovn_pki/tasks/*.yml")]
-    return {
-        name for text in texts for name in re.findall(r"ovn_pki_ca_directory }}/([\w.-]+?)(?:\.new)?(?=[^\w.-])", text)
-    }
+    return {name.removesuffix(".new") for name in CA_FILES}
 
 
 def test_directories() -> None:

@@ -18,11 +18,8 @@ def test_guide_shows_the_example(name):
     assert f"```yaml\n# {name}\n{content}```" in (ROOT / "docs/guides/use-the-roles.md").read_text()
 
 
-def test_scenario_has_the_groups_and_settings_of_the_example():
+def test_scenario_has_the_groups_of_the_example():
     example = yaml.safe_load((EXAMPLE / "inventory.yml").read_text())
     scenario = yaml.safe_load((ROOT / "molecule/basic/inventory.yml").read_text())
     for group in ("ovn_central", "ovn_chassis"):
         assert scenario[group] == example[group]
-    for name, value in example["all"]["vars"].items():
-        if name.startswith("ovn_pki_"):
-            assert scenario["all"]["vars"][name] == value

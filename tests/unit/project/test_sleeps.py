@@ -55,6 +55,7 @@ ALLOWED: dict[str, dict[str, int]] = {
         "molecule/resources/verify/files/packets.py": 1,
         "molecule/resources/verify/files/writes.py": 1,
         "molecule/rotate/tasks/leaked.yml": 1,
+        "molecule/rotate/tasks/removed_chassis.yml": 1,
         "tests/integration/deploy/tls/test_rotate_certificates.py": 1,
         "tests/integration/diagnose/collect/test_capture.py": 3,
         "tests/integration/manage/manifests/test_kubernetes_objects.py": 1,

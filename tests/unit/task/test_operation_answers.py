@@ -37,7 +37,7 @@ CHANGES: dict[str, tuple[dict[str, Any], str]] = {
         {"plan": RESTORE, "central": ["c1"], "lost": []},
         "The cluster of OVN_Northbound is recreated from the data of c1.",
     ),
-    "members": ({"steps": MEMBERS, "tls": True}, "The members have changed."),
+    "members": ({"steps": MEMBERS, "lock_outs": ["c4 is locked out."]}, "The members have changed."),
     "restart": ({"order": [{"name": "OVN_Northbound", "host": "c1"}]}, "These servers have restarted"),
     "conversion": ({"plan": {}, "mode": "raft", "tls": True}, "The databases run in the mode raft, with TLS."),
     "drain": (
@@ -46,7 +46,13 @@ CHANGES: dict[str, tuple[dict[str, Any], str]] = {
     ),
     "undrain": ({"chassis": ["h1"], "undrained": DRAIN}, "h1: the gateway priorities are restored."),
     "chassis_removal": (
-        {"hosts": ["h1"], "groups": {}, "registered": {"chassis": [{"name": "h1"}], "missing": []}, "tls": True},
+        {
+            "hosts": ["h1"],
+            "groups": {},
+            "registered": {"chassis": [{"name": "h1"}], "missing": []},
+            "lock_outs": [],
+            "keeping_access": [],
+        },
         "h1: removed from the site.",
     ),
     "encap": ({"encaps": [{"chassis": "h1", "types": ["vxlan"], "said": False}]}, "The tunnels of h1 use vxlan."),

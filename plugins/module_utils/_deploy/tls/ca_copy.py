@@ -8,6 +8,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import ssl
 import tempfile
 from collections.abc import Mapping
 from contextlib import suppress
@@ -17,22 +18,34 @@ from typing import NamedTuple
 from ..._base.errors import InvalidValue, TaskError
 from ..._base.program.run import Run
 from ..._base.untrusted_files import read_text, write_file
-from .files import PEM, fingerprint
+from .files import key_id
 from .foreign_ca import ForeignCa
+from .removed import FILE_NAME, Removed, read_removed
 
 # The suffix marks the next CA during a rotation.
 _KEY_OF_CERTIFICATE = {"ca.pem": "ca-key.pem", "ca.pem.new": "ca-key.pem.new"}
-_FILES = ("ca-key.pem.new", "ca.pem.new", "ca-without-chassis.pem", "ca-key.pem", "ca.pem")
+CA_FILES = (
+    "ca-key.pem.new",
+    "ca.pem.new",
+    FILE_NAME,
+    "ca-without-chassis.pem",
+    "ca-without-removed.pem",
+    "ca-key.pem",
+    "ca.pem",
+)
 
 
 class StoredCa(NamedTuple):
-    """The CA directory of a host. A fingerprint is empty unless the certificate and its key exist.
+    """The CA directory of a host. A key ID is empty unless the certificate and its key exist.
 
+    :param expires: when the current CA expires, in seconds since the epoch.
     :param digest: equal on hosts with equal files.
     """
 
     current: str
     next: str
+    expires: int
+    removed: Removed
     digest: str
 
 
@@ -40,10 +53,12 @@ def describe_ca(run: Run, directory: str) -> StoredCa:
     """Read a CA directory, which need not exist."""
     files = _read_files(directory)
     current, following = (
-        _usable_fingerprint(run, files.get(certificate, ""), files.get(key, ""))
+        _usable_key_id(run, files.get(certificate, ""), files.get(key, ""))
         for certificate, key in _KEY_OF_CERTIFICATE.items()
     )
-    return StoredCa(current, following, hashlib.sha256(json.dumps(files).encode()).hexdigest())
+    expires = _expiry(run, files["ca.pem"]) if current else 0
+    digest = hashlib.sha256(json.dumps(files).encode()).hexdigest()
+    return StoredCa(current, following, expires, read_removed(directory), digest)
 
 
 def export_ca(run: Run, directory: str, recipient: str) -> str:
@@ -61,15 +76,15 @@ def import_ca(run: Run, directory: str, encrypted: str, private_key: str, certif
     files = json.loads(
         _cms(run, ["-decrypt", "-inform", "PEM", "-inkey", private_key, "-recip", certificate], encrypted)
     )
-    if not _usable_fingerprint(run, files.get("ca.pem", ""), files.get("ca-key.pem", "")):
+    if not _usable_key_id(run, files.get("ca.pem", ""), files.get("ca-key.pem", "")):
         raise InvalidValue("does not contain a CA with its key", option="content")
 
     os.makedirs(directory, mode=0o700, exist_ok=True)
     existing = _read_files(directory)
-    for name in ("ca-key.pem", "ca.pem"):
-        if existing.get(name, files[name]) != files[name]:
+    if existing.get("ca-key.pem") != files["ca-key.pem"]:
+        for name in {"ca-key.pem", "ca.pem"} & existing.keys():
             _write(Path(directory, f"{name}.old"), existing[name])
-    for name in _FILES:
+    for name in CA_FILES:
         if name in files:
             _write(Path(directory, name), files[name])
         else:
@@ -98,7 +113,7 @@ def _key_options(run: Run, recipient: str) -> list[str]:
 
 def _read_files(directory: str) -> Mapping[str, str]:
     files = {}
-    for name in _FILES:
+    for name in CA_FILES:
         with suppress(FileNotFoundError):
             files[name] = read_text(os.path.join(directory, name))
     return files
@@ -112,13 +127,17 @@ def _write(path: Path, content: str) -> None:
         os.umask(previous)
 
 
-def _usable_fingerprint(run: Run, certificate: str, key: str) -> str:
-    pem = PEM.search(certificate)
-    if not pem or not key:
+def _usable_key_id(run: Run, certificate: str, key: str) -> str:
+    if not certificate or not key:
         return ""
     code, certified, _error = run(["openssl", "x509", "-noout", "-pubkey"], data=certificate)
     _code, public_key, _error = run(["openssl", "pkey", "-pubout", "-passin", "pass:"], data=key)
-    return fingerprint(pem[0]) if code == 0 and certified == public_key else ""
+    return key_id(run, certificate) if code == 0 and certified == public_key else ""
+
+
+def _expiry(run: Run, certificate: str) -> int:
+    _code, line, _error = run(["openssl", "x509", "-noout", "-enddate"], data=certificate)
+    return int(ssl.cert_time_to_seconds(line.strip().removeprefix("notAfter=")))
 
 
 def _cms(run: Run, options: list[str], data: str) -> str:

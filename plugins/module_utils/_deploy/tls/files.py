@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import base64
 import grp
 import hashlib
 import ipaddress
@@ -88,12 +89,35 @@ def fingerprint(pem: str) -> str:
         return hashlib.sha256(pem.encode()).hexdigest()
 
 
+def key_id(run: Run, pem: str) -> str:
+    """The hash of a certificate's public key, or an empty string for a malformed certificate.
+
+    It identifies a CA, whose fingerprint changes when it is extended or excludes a host.
+    """
+    return _hash_of_public_key(run(["openssl", "x509", "-noout", "-pubkey"], data=pem)[1])
+
+
+def _hash_of_public_key(openssl_output: str) -> str:
+    key = re.search("-----BEGIN PUBLIC KEY-----(.*?)-----END PUBLIC KEY-----", openssl_output, re.DOTALL)
+    if not key:
+        return ""
+    return hashlib.sha256(base64.b64decode(key[1])).hexdigest()
+
+
+def signer_key_id(facts: Mapping[str, Any]) -> str | None:
+    """The key ID of the CA that signed a certificate, from the result of `Files.facts`."""
+    for ca in facts["authorities"]:
+        if ca["fingerprint"] == facts["authority"]:
+            return str(ca["key_id"])
+    return None
+
+
 def examine(run: Run, files: Files, options: Mapping[str, Any]) -> None:
     """Check the files, and what a host needs of them.
 
     :param options: those of the module tls_info.
     """
-    inspect(run, files, options.get("authority"), options["valid_days"], options["usages"])
+    inspect(run, files, options.get("authority"), options["valid_days"], options["usages"], options.get("lifetime"))
     check_identity(files, options.get("common_name"), options["subject_alt_names"], options.get("northbound"))
     if options.get("group"):
         check_access(files, options["group"])
@@ -102,13 +126,19 @@ def examine(run: Run, files: Files, options: Mapping[str, Any]) -> None:
 
 
 def inspect(
-    run: Run, files: Files, authority: str | None = None, valid_days: int = 0, usages: Iterable[str] = ("client",)
+    run: Run,
+    files: Files,
+    authority: str | None = None,
+    valid_days: int = 0,
+    usages: Iterable[str] = ("client",),
+    lifetime: int | None = None,
 ) -> None:
     """Check that the files belong together and are valid now.
 
     :param authority: certificates that must be in `ca_cert`, in PEM.
     :param valid_days: the number of days for which they must stay valid.
     :param usages: `client` and `server`, for which the certificate must be valid.
+    :param lifetime: the number of days for which the certificate must have been issued.
     """
     _check_files(files)
     if files.problems:
@@ -122,13 +152,15 @@ def inspect(
     for name in ("common_name", "subject_alt_names", "not_after", "days_old", "days_left"):
         setattr(files, name, leaf[name])
     files.authorities = [
-        {name: signer[name] for name in ("common_name", "fingerprint", "not_after", "days_old", "days_left")}
+        {name: signer[name] for name in ("common_name", "fingerprint", "key_id", "not_after", "days_old", "days_left")}
         for signer in signers
     ]
     signer = next((signer for signer in signers if _signed(run, signer, files.certificate)), None)
     files.authority = signer["fingerprint"] if signer else None
     _check_chain(run, files, usages)
     _check_dates(files, leaf, signer, valid_days)
+    if lifetime:
+        _check_lifetime(files, leaf, lifetime)
     _check_key(run, files)
     if authority is not None:
         _check_authority(files, set(PEM.findall(authority)))
@@ -138,7 +170,7 @@ def _check_authority(files: Files, wanted: set[str]) -> None:
     trusted = set(certificates(files.ca_cert))
     new = Path(f"{files.ca_cert}.new")
     if not wanted <= trusted:
-        files.problems.append(f"CA certificate {files.ca_cert} lacks the certificate of the CA on the CA host.")
+        files.problems.append(f"CA certificate {files.ca_cert} lacks the current certificate of the CA.")
     # the host missed the last step of a replacement
     elif wanted != trusted and new.exists() and set(certificates(str(new))) == wanted:
         files.problems.append(f"CA certificate {files.ca_cert} still contains a CA that has been replaced.")
@@ -244,9 +276,8 @@ def _check_files(files: Files) -> None:
 
 def read_certificate(run: Run, files: Files, label: str, path: str, pem: str) -> dict[str, Any]:
     """The contents of one certificate, or a problem of the files if it is malformed."""
-    code, text, error = run(
-        ["openssl", "x509", "-noout", "-subject", "-nameopt", "multiline", "-dates", "-ext", "subjectAltName"], data=pem
-    )
+    fields = ["-subject", "-nameopt", "multiline", "-dates", "-ext", "subjectAltName", "-pubkey"]
+    code, text, error = run(["openssl", "x509", "-noout", *fields], data=pem)
     if code != 0:
         files.problems.append(f"{label} {path} cannot be read as PEM: {_last(error)}.")
         return {}
@@ -257,9 +288,11 @@ def read_certificate(run: Run, files: Files, label: str, path: str, pem: str) ->
     return {
         "pem": pem,
         "fingerprint": fingerprint(pem),
+        "key_id": _hash_of_public_key(text),
         "common_name": name[1].strip() if name else "",
         "subject_alt_names": sorted(_canonical(entry) for entry in listed[1].split(", ")) if listed else [],
         "not_after": end,
+        "lifetime": round((ssl.cert_time_to_seconds(end) - ssl.cert_time_to_seconds(begin)) / DAY),
         "days_old": int((now - ssl.cert_time_to_seconds(begin)) // DAY),
         "days_left": int((ssl.cert_time_to_seconds(end) - now) // DAY),
     }
@@ -309,6 +342,15 @@ def _check_dates(files: Files, leaf: dict[str, Any], signer: dict[str, Any] | No
             files.problems.append(f"{label} {path} has expired. Renew it.")
         elif contents["days_left"] < valid_days:
             files.problems.append(f"{label} {path} expires within {valid_days} days. Renew it.")
+
+
+def _check_lifetime(files: Files, leaf: dict[str, Any], lifetime: int) -> None:
+    if leaf["lifetime"] != lifetime:
+        files.problems.append(
+            f"certificate {files.certificate} was issued for {leaf['lifetime']} days instead of {lifetime}."
+        )
+    elif 0 <= leaf["days_left"] < lifetime // 3:
+        files.problems.append(f"certificate {files.certificate} is in the last third of its lifetime.")
 
 
 def _check_key(run: Run, files: Files) -> None:

@@ -6,3 +6,4 @@
 from __future__ import annotations
 
 CHASSIS = "ovn-chassis.invalid"  # the subject alternative name of certificates that must not open the Northbound
+IPSEC_ORGANIZATION = "OVN"  # in the subject of the certificates that the ovn_ipsec role requests

@@ -10,12 +10,12 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from ..._base.program.run import Run
 from ..._base.text import few
-from .files import PEM, Files, certificates, fingerprint
+from .files import Files, certificates, fingerprint, key_id, signer_key_id
 from .verify import rejection
 
 TlsInfo = Mapping[str, Any]  # what the module tls_info returns about the files of a host
@@ -50,6 +50,13 @@ def untrusted(ca_cert: str) -> list[str]:
     return [pem for pem in certificates(staged(ca_cert)) if fingerprint(pem) not in trusted]
 
 
+def refreshed(run: Run, trusted: list[str], current: list[str]) -> list[str]:
+    """Replace each trusted CA certificate with the current one for the same key. No CA is added or removed."""
+    by_key = {key_id(run, pem): pem for pem in current}
+    by_key.pop("", None)
+    return list(dict.fromkeys(by_key.get(key_id(run, pem), pem) for pem in trusted))
+
+
 def keep_old(path: str) -> None:
     """Link a file as `FILE.old`, while it stays in use."""
     old = f"{path}.old"
@@ -62,7 +69,7 @@ def plan(
     found: Mapping[str, TlsInfo],
     hosts: Collection[str],
     age: int = 0,
-    authorities: str = "",
+    signers: Sequence[str] = (),
     replace: bool = False,
     leaked: bool = False,
 ) -> dict[str, Any]:
@@ -71,12 +78,10 @@ def plan(
     :param found: the results of tls_info, by host.
     :param hosts: the hosts that get new certificates.
     :param age: certificates that were issued fewer days ago stay.
-    :param authorities: the certificate of the CA, then that of the next CA if there is one. Without it nothing is
-        issued.
+    :param signers: the key ID of the CA, then that of the next CA if there is one. Without it nothing is issued.
     :param replace: whether to replace the CA as well.
     :param leaked: whether no current certificate may be valid afterwards.
     """
-    signers = [fingerprint(pem) for pem in PEM.findall(authorities)]
     current = {host: info for host, info in found.items() if info["authorities"]}
     rotating = [host for host in hosts if host in current]
     new_files = _new_files(current, rotating)
@@ -95,7 +100,7 @@ def plan(
     need_ca_file: list[str] = []
     need_certificate: list[str] = []
     if has_next_ca:
-        need_ca_file = _not_trusting(later, rotating, signers[1:])
+        need_ca_file = _not_trusting(later, rotating, [signers[1]])
         need_certificate = _not_signed_by(later, rotating, signers[1])
     elif signers and not replaces_ca and not creates_ca:
         need_certificate = [host for host in rotating if _is_due(current[host], age)]
@@ -120,15 +125,19 @@ def _not_trusting(infos: Mapping[str, TlsInfo], hosts: Iterable[str], cas: list[
 
 def _not_signed_by(infos: Mapping[str, TlsInfo], hosts: Iterable[str], ca: str) -> list[str]:
     """The hosts that have no usable certificate of this CA."""
-    return [host for host in hosts if infos[host]["authority"] != ca or infos[host]["problems"]]
+    return [host for host in hosts if signer_key_id(infos[host]) != ca or infos[host]["problems"]]
 
 
 def _trusted(info: TlsInfo) -> list[str]:
+    return [ca["key_id"] for ca in info["authorities"]]
+
+
+def _fingerprints(info: TlsInfo) -> list[str]:
     return [ca["fingerprint"] for ca in info["authorities"]]
 
 
 def _has_new_ca_file(info: TlsInfo) -> bool:
-    return bool(info["next"]) and _trusted(info["next"]) != _trusted(info)
+    return bool(info["next"]) and _fingerprints(info["next"]) != _fingerprints(info)
 
 
 def _cas_have_age(infos: Iterable[TlsInfo], age: int) -> bool:
@@ -171,15 +180,16 @@ def _problems(later: Mapping[str, TlsInfo], changing: Iterable[str]) -> list[str
         problems += [f"{host}: {problem}" for problem in later[host]["problems"]]
     hosts_by_ca: dict[str, list[str]] = {}
     for host, info in later.items():
-        if info["authority"]:
-            hosts_by_ca.setdefault(info["authority"], []).append(host)
+        signer = signer_key_id(info)
+        if signer:
+            hosts_by_ca.setdefault(signer, []).append(host)
     for authority, owners in hosts_by_ca.items():
         distrusting = [host for host, info in later.items() if info["authorities"] and authority not in _trusted(info)]
         if distrusting:
-            name = next(ca["common_name"] for ca in later[owners[0]]["authorities"] if ca["fingerprint"] == authority)
+            ca = next(ca for ca in later[owners[0]]["authorities"] if ca["key_id"] == authority)
             problems.append(
-                f"{few(owners)}: the new certificate is signed by the CA '{name}' (SHA-256 {authority[:16]}...), which"
-                f" {few(distrusting)} would not trust. Add this CA to the new CA file of every host, "
-                "or sign all certificates with the same CA."
+                f"{few(owners)}: the new certificate is signed by the CA '{ca['common_name']}' "
+                f"(SHA-256 {ca['fingerprint'][:16]}...), which {few(distrusting)} would not trust. "
+                "Add this CA to the new CA file of every host, or sign all certificates with the same CA."
             )
     return problems

@@ -23,9 +23,12 @@ def pki_requirements(settings: Mapping[str, Any]) -> dict[str, Any]:
         return options
 
     options["writers"] = [name for name in (settings["user"], settings["group"]) if name]
+    # Without the CA, a certificate that is only due for renewal must not fail the run.
     if settings["authorities"]:
         options["authority"] = settings["authorities"][0]
+        options["lifetime"] = int(settings["days"])
     # A certificate for IPsec is not replaced because it opens the Northbound: the tunnels would be interrupted.
-    if not settings["organization"]:
+    # A departing member needs its certificate until it has left the clusters.
+    if not settings["organization"] and not settings["leaves_central"]:
         options["northbound"] = settings["northbound"]
     return options

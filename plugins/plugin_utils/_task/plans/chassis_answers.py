@@ -18,7 +18,6 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.operati
     departure_steps,
     health_step,
     listed,
-    revocation_steps,
 )
 
 
@@ -69,11 +68,18 @@ def _carrier_lines(carriers: Mapping[str, Optional[str]]) -> list[str]:
 
 
 def chassis_removal_answer(
-    run: Result, hosts: Sequence[str], groups: Mapping[str, Sequence[str]], registered: Result, tls: bool
+    run: Result,
+    hosts: Sequence[str],
+    groups: Mapping[str, Sequence[str]],
+    registered: Result,
+    lock_outs: Sequence[str],
+    keeping_access: Sequence[str],
 ) -> list[str]:
     """Tell which chassis are removed, and what is left to do.
 
     :param registered: the result of chassis_info before the removal.
+    :param lock_outs: the lines of `lock_out_report`.
+    :param keeping_access: the hosts that need their certificates for another group.
     """
     operation = OperationRun(**run)
     if operation.failed:
@@ -86,11 +92,14 @@ def chassis_removal_answer(
         lines.append(f"{listed(registered['missing'])}: the site has no chassis of this name.")
     unreached = [host for host in hosts if host in groups.get("ovn_remove_gone", ())]
     if unreached:
-        lines.append(f"{listed(unreached)}: unreachable. If ovn-controller starts there, the chassis registers again.")
+        lines.append(f"{listed(unreached)}: unreachable. Stop ovn-controller there if the host returns.")
     if operation.check:
         return [*lines, WITHOUT_CHECK]
+    lines += lock_outs
+    if keeping_access:
+        lines.append(f"The certificates of {listed(keeping_access)} stay valid, because another OVN group needs them.")
     lines += departure_steps([host for host in hosts if host in groups.get("ovn_chassis", ())], "ovn_chassis")
-    return [*lines, *revocation_steps(hosts, tls), health_step()]
+    return [*lines, health_step()]
 
 
 def encap_answer(run: Result, encaps: Sequence[Result]) -> list[str]:

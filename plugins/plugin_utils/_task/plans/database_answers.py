@@ -14,7 +14,6 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.plans.operati
     Result,
     departure_steps,
     listed,
-    revocation_steps,
 )
 
 
@@ -120,8 +119,11 @@ def _after_recreation(operation: OperationRun, lost: Sequence[str]) -> list[str]
     return [*lines, *operation.closing()]
 
 
-def members_answer(run: Result, steps: Result, tls: bool) -> list[str]:
-    """Tell which members have joined and left, by the result of `member_steps`."""
+def members_answer(run: Result, steps: Result, lock_outs: Sequence[str]) -> list[str]:
+    """Tell which members have joined and left, by the result of `member_steps`.
+
+    :param lock_outs: the lines of `lock_out_report`.
+    """
     operation = OperationRun(**run)
     if operation.failed:
         lines = operation.incomplete("The change of members")
@@ -138,8 +140,20 @@ def members_answer(run: Result, steps: Result, tls: bool) -> list[str]:
         lines.append(f"Not reached: {listed(steps['lost'])}.")
     if not operation.check:
         lines += departure_steps(steps["going"], "ovn_central")
-        lines += revocation_steps([*steps["going"], *steps["lost"]], tls)
+        lines += _after_lock_out(steps, lock_outs)
     return [*lines, *operation.closing()]
+
+
+def _after_lock_out(steps: Result, lock_outs: Sequence[str]) -> list[str]:
+    if not lock_outs:
+        return []
+    lines = list(lock_outs)
+    if not steps["going"]:
+        lines.append("If the old server ran on a host with another name, lock out that name:")
+        lines.append("  " + playbook_command("remove_chassis", "-e", "ovn_host=NAME"))
+    lines.append("A central host has the CA key. If its disk was stolen, or has left your control, replace the CA:")
+    lines.append("  " + playbook_command("rotate_certificates", "-e", "ovn_rotate_certificates_leaked=true"))
+    return lines
 
 
 def restart_answer(run: Result, order: Sequence[Result]) -> list[str]:

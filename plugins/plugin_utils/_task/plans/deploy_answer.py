@@ -10,7 +10,6 @@ from typing import Any, NamedTuple
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.text import and_more, few
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.mtu import recorded_underlay
-from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.tls.expiry import expiry_lines
 
 from .answers import playbook_command, stopped_lines
 
@@ -23,7 +22,6 @@ class DeployRun(NamedTuple):
     :param failures: by host, the result of its failed task; empty if there is none.
     :param central: the result of the `central_differences` plan, and `chassis` that of `chassis_differences`.
     :param gateways: the result of the `chassis_info` module.
-    :param certificates: the results of the `tls_info` module, in a first deployment.
     :param chassis_names: those of all chassis in the inventory.
     :param has_all_steps: False with --tags.
     :param has_optional_roles: whether the site has roles that run without a comparison.
@@ -39,9 +37,6 @@ class DeployRun(NamedTuple):
     gateways: Mapping[str, Any] = {}
     has_copied_ca: bool = False
     chassis_names: Sequence[str] = ()
-    certificates: Sequence[Mapping[str, Any]] = ()
-    renews_certificates: bool = True
-    renew_days: int = 30
 
 
 def deploy_answer(given: Mapping[str, Any]) -> list[str]:
@@ -56,7 +51,6 @@ def deploy_answer(given: Mapping[str, Any]) -> list[str]:
             *_work_left(run),
             f"Next: {playbook_command('health')}",
             "Then describe a network: docs/guides/define-a-network.md in the directory of the collection shows how.",
-            *expiry_lines(run.certificates, run.renew_days, "deploy" if run.renews_certificates else ""),
         ]
 
     central, chassis = run.central, run.chassis

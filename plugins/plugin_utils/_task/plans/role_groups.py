@@ -9,6 +9,7 @@ from typing import Any
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.plugin_utils._deploy.firewall.host_rules import GROUPS
+from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 from ansible_collections.northbound.ovn.plugins.plugin_utils._task.play import Play
 
 _NOT_OWN = ("all", "ungrouped", "ovn_unreachable", *GROUPS.values())
@@ -79,18 +80,17 @@ def _unlisted_chassis(play: Play, keeps_access: bool) -> dict[str, Any]:
 
 
 def unlisted_certificate(play: Play, is_chassis: bool, has_access: bool) -> dict[str, Any]:
-    """Check a certificate that opens the Northbound for an unlisted host.
+    """Refuse a new certificate that opens the Northbound for an unlisted host, unless the inventory asks for it.
 
     :param has_access: whether the host has such a certificate already.
     """
     if is_chassis:
         return _unlisted_chassis(play, keeps_access=has_access)
-    if has_access:
+    if has_access or is_true(play.inventory.get("ovn_pki_northbound", False)):
         return {"refusals": [], "warnings": []}
-    warning = Diagnostic(
-        "host_outside_group",
-        play.host,
-        "is in no OVN group, so its certificate grants full access to both databases.",
-        f"If the host will run ovn-controller, it belongs in ovn_chassis. {how_to_join(play, 'ovn_chassis')}",
+    refusal = (
+        f"{play.host} is in no OVN group, so its certificate would grant full access to both databases. If a program "
+        f"on the host needs this access: {how_to_join(play, 'ovn_clients')} If the host will run ovn-controller, use "
+        "ovn_chassis instead. Otherwise, leave the host out of the play."
     )
-    return {"refusals": [], "warnings": [warning]}
+    return {"refusals": [refusal], "warnings": []}

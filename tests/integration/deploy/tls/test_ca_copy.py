@@ -93,7 +93,24 @@ def test_source(hosts, source, outdated):
     results = []
     for number, host in enumerate(hosts.split()):
         stored, is_up, trusted = host.partition("/")
-        result = {"ca": {"current": stored[:1], "next": stored[1:]}, "trusted": list(trusted), "certificate": ""}
+        ca = {"current": stored[:1], "next": stored[1:], "expires": 0, "removed": {}}
+        result = {"ca": ca, "trusted": list(trusted), "certificate": "PEM"}
         results.append({"item": number, **(result if is_up else {})})
     copies = ca_copies(results, 0)
     assert (copies["source"], list(copies["outdated"])) == (source, outdated)
+
+
+@pytest.mark.parametrize("change", [{"expires": 2}, {"removed": {"h1": 1}}])
+def test_host_that_missed_a_change_is_not_the_source(change):
+    ca = {"current": "A", "next": "", "expires": 1, "removed": {}}
+    stale = {"item": "c1", "ca": ca, "trusted": ["A"], "certificate": "PEM"}
+    copies = ca_copies([stale, {**stale, "item": "c2", "ca": {**ca, **change}}], "c1")
+    assert (copies["source"], copies["outdated"]) == ("c2", ["c1"])
+
+
+def test_removals_of_all_copies_count():
+    results = []
+    for host, removed in (("c1", {"h1": 2}), ("c2", {"h1": 1, "h2": 1})):
+        ca = {"current": "A", "next": "", "expires": 1, "removed": removed}
+        results.append({"item": host, "ca": ca, "trusted": ["A"], "certificate": "PEM"})
+    assert ca_copies(results, "c1")["removed"] == {"h1": 2, "h2": 1}

@@ -291,7 +291,13 @@ def test_host_cannot_choose_its_name_and_ca_survives_an_interrupted_replacement(
     assert "TLS Web Client Authentication\n" in text, "h1 is only a chassis"
     pki = directory / "pki"
     assert run("openssl", "verify", "-CAfile", pki / "first.pem", pki / "between.new")
-    assert {path.name for path in pki.glob("ca*")} == {"ca.pem", "ca-key.pem", "ca.pem.old", "ca-key.pem.old"}
+    assert {path.name for path in pki.glob("ca*")} == {
+        "ca.pem",
+        "ca-key.pem",
+        "ca.pem.old",
+        "ca-key.pem.old",
+        "ca-without-chassis.pem",
+    }
     for suffix in ("", ".old"):  # the key of either CA is found
         options = {
             "ca_cert": f"{pki}/ca.pem{suffix}",

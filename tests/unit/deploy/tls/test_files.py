@@ -129,7 +129,7 @@ def test_intermediate_ca(files: Files, tmp_path: Path) -> None:
 
 
 def test_changed_ca(files: Files, tmp_path: Path) -> None:
-    assert "lacks the certificate of the CA" in problems_of(files, new_ca(tmp_path, "other").read_text())
+    assert "lacks the current certificate of the CA" in problems_of(files, new_ca(tmp_path, "other").read_text())
 
 
 def test_key_of_another_certificate(files: Files, tmp_path: Path) -> None:

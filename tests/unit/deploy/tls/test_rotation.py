@@ -22,9 +22,17 @@ def pem(name: str) -> str:
 def host(
     authority: str, trusted: str, then: Host | None = None, days: int = 100, problems: tuple[str, ...] = ()
 ) -> Host:
-    """Return the result of tls_info. Each CA has a letter; lower letters are older."""
+    """Return the result of tls_info. Each CA has a letter; earlier letters are older.
+
+    A capital letter is another certificate of the same CA.
+    """
     authorities = [
-        {"fingerprint": fingerprint(pem(name)), "common_name": f"CA {name}", "days_old": {"a": 900}.get(name, 0)}
+        {
+            "fingerprint": fingerprint(pem(name)),
+            "key_id": name.lower(),
+            "common_name": f"CA {name}",
+            "days_old": {"a": 900}.get(name, 0),
+        }
         for name in trusted
     ]
     signer = fingerprint(pem(authority)) if authority else None
@@ -33,7 +41,7 @@ def host(
 
 def todo(found: dict[str, Host], authorities: str = "a", **how: Any) -> dict[str, Any]:
     """Return the plan without empty parts."""
-    made = plan(found, list(found), authorities="".join(map(pem, authorities)), **how)
+    made = plan(found, list(found), signers=list(authorities), **how)
     return {name: value for name, value in made.items() if value}
 
 
@@ -46,7 +54,11 @@ def test_old_certificates_are_replaced() -> None:
     }
     assert todo(found, age=1) == {"certificates": ["c1"]}  # h2 already has a new certificate, and h3 has none yet
     assert todo(found) == {"certificates": ["c1", "h1"]}
-    assert plan(found, ["h1"], authorities=pem("a"))["certificates"] == ["h1"]
+    assert plan(found, ["h1"], signers=["a"])["certificates"] == ["h1"]
+
+
+def test_hosts_may_have_different_certificates_of_one_ca() -> None:
+    assert todo({"c1": host("A", "A"), "h1": host("a", "a")}) == {"certificates": ["c1", "h1"]}
 
 
 def test_new_key_without_a_certificate_gets_one() -> None:

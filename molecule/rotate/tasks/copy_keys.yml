@@ -1,0 +1,13 @@
+---
+# Copies the TLS files of `keys_of.host` to /run/`keys_of.copy` on this host.
+- name: Read the TLS files of {{ keys_of.host }}
+  ansible.builtin.shell: cd /etc/ovn/tls && tar -cf /run/keys.tar . && base64 /run/keys.tar
+  register: lab_keys
+  changed_when: false
+  delegate_to: "{{ keys_of.host }}"
+
+- name: Keep a copy of them
+  ansible.builtin.shell:
+    cmd: mkdir /run/{{ keys_of.copy }} && base64 -d > /run/keys.tar && tar -C /run/{{ keys_of.copy }} -xf /run/keys.tar
+    stdin: "{{ lab_keys.stdout }}"
+  changed_when: true

@@ -1,0 +1,24 @@
+---
+# For a reachable host that has stopped being a chassis or a member. __ovn_pki_was_in_use tells whether it was one until this run.
+- name: Take the access of a removed host
+  when: __ovn_pki_kept_groups | length == 0 or __ovn_pki_leaves_central
+  block:
+    # The keys are deleted last, so a key also shows that an interrupted run must continue.
+    - name: Find the keys of the host
+      ansible.builtin.stat:
+        path: "{{ ovn_pki_private_key }}"
+        get_checksum: false
+      register: __ovn_pki_key
+
+    - name: Lock out the certificates of the host
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/lock_out.yml"
+      vars:
+        __ovn_pki_has_unused_key: "{{ __ovn_pki_key.stat.exists and __ovn_pki_kept_groups | length == 0 }}"
+        __ovn_pki_removed_hosts: ["{{ inventory_hostname }}"]
+        __ovn_pki_removed_names: "{{ [ovn_pki_common_name, ovn_controller_system_id | default(ovn_pki_common_name)] | map('string') }}"
+        __ovn_pki_removed_in_use: "{{ [inventory_hostname] if __ovn_pki_was_in_use | bool or __ovn_pki_has_unused_key else [] }}"
+
+    # Without the CA, the files can be provided ones, which are the user's.
+    - name: Delete the keys of the host
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/delete_keys.yml"
+      when: __ovn_pki_authorities | length > 0
