@@ -8,7 +8,8 @@ breaking_changes:
   - apply - A change from a checkout that Git cannot read stops. Install Git and add the checkout to ``safe.directory``, or set ``ovn_apply_refuse_stale`` to
     ``false``.
   - apply, drift - ``ovn_documents_refuse_templates`` defaults to ``true``. If your documents have ``.j2`` files, set it to ``false`` in the inventory.
-  - apply, drift, undo - ``ovn_production`` no longer affects these playbooks. To turn a guard off, set its own variable to ``false``.
+  - The ``ovn_production`` variable is removed, because its settings are the defaults. It is ignored in an inventory, but must be deleted from the parameters
+    of a role. To turn a guard off, set its own variable to ``false``.
   - apply - ``ovn_apply_probe_uplinks`` must be a boolean. Replace any other value with ``true``.
 bugfixes:
   - apply - An up-to-date checkout is no longer called outdated after a rebase, a squash or an amended commit, or because of a symbolic link or a submodule.

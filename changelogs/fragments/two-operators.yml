@@ -1,6 +1,5 @@
 ---
 minor_changes:
-  - The ``ovn_production`` variable turns on all production settings. Each one can still be overridden.
   - apply - New next hops are probed before the change is written, also with ``--check``. This includes new uplinks, physical subnets and static routes.
   - apply - The Git commit is recorded with each change, and a run warns if it reverts a commit that its checkout lacks. With ``ovn_apply_refuse_stale``, it
     stops unless ``ovn_allow_reverts`` names that commit.

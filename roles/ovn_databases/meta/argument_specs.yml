@@ -108,7 +108,6 @@ argument_specs:
         type: path
         default: /var/backups/ovn
       # Ansible accepts a role parameter only if it is listed here. docs/guides/deploy.md explains the shared variables.
-      ovn_production: {type: bool, description: "Whether to use the production settings as defaults."}
       ovn_address: {type: str, description: "Shared variable. Management address of the host. For database hosts and relays, set it in the inventory."}
       ovn_tls: {type: bool, description: "Shared variable. Whether database connections use TLS. Defaults to V(true)."}
       ovn_tls_private_key: {type: path, description: "Shared variable. Path to the host's private key. Defaults to V(/etc/ovn/tls/key.pem)."}

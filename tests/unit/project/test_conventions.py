@@ -18,7 +18,6 @@ import yaml
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from ansible_collections.northbound.ovn.tests.support.project.sources import AnyTagLoader, load_yaml
 from ansible_collections.northbound.ovn.tests.support.project.tasks import named_tasks
-from jinja2.nativetypes import NativeEnvironment
 
 MODULES = sorted(path.stem for path in (ROOT / "plugins/modules").glob("[a-z]*.py"))
 # only other roles use them, so they have no variables and no tags
@@ -59,14 +58,6 @@ def test_modules_are_documented(documentation: dict[str, Any]) -> None:
         assert {"check_mode", "diff_mode", "idempotent"} <= set(doc["attributes"]), module
 
 
-def _without_production(default: Any) -> Any:
-    if "ovn_production" not in str(default):
-        return default
-    environment = NativeEnvironment()
-    environment.filters["bool"] = bool
-    return environment.from_string(default).render()
-
-
 @pytest.mark.parametrize("role", ROLES)
 def test_role_documents_its_variables(role: str) -> None:
     defaults = _yaml(f"roles/{role}/defaults/main.yml")
@@ -77,7 +68,7 @@ def test_role_documents_its_variables(role: str) -> None:
         assert option.get("description"), name
         # Computed defaults are described as text. Plain defaults must be equal.
         if "default" in option:
-            assert option["default"] == _without_production(defaults[name]), name
+            assert option["default"] == defaults[name], name
         assert not option.get("required"), f"{name} is required and has a default"
 
 

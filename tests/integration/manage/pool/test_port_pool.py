@@ -367,7 +367,7 @@ def test_port_groups(bench: Bench) -> None:
     bench.db.ctl("pg-set-ports", "other", f"{KEY}-10.1.0.100")
     assert sizes(port_groups=["shop_sg_web"], size=4) == [1, 9, 9, 1]
     assert not bench.module("network", network)["changed"]
-    bench.module("network", {**network, "workloads": {"vm-2": {"subnet": "app"}}}, warnings=True)
+    bench.module("network", {**network, "workloads": {"vm-2": {"subnet": "app", "groups": []}}}, warnings=True)
     assert sizes(changed=False, size=4) == [1, 8, 8, 1]
     bench.module(
         "topology", {"document": {"port_groups": [{"name": name, "ports": ["vm-1"]} for name in ("shop_sg", "other")]}}
