@@ -195,7 +195,9 @@ def _documented(name: str) -> dict[str, str]:
 def test_variables(name: str) -> None:
     playbook = _Playbook(name)
     documented = _documented(name)
-    assert set(documented) == {variable for variable in playbook.reads() - INVENTORY if variable.startswith("ovn_")}
+    assert set(documented) - INVENTORY == {
+        variable for variable in playbook.reads() - INVENTORY if variable.startswith("ovn_")
+    }
     for variable, default in documented.items():
         literal = re.fullmatch("`(.*)`", default)
         if literal and literal[1] not in INVENTORY:

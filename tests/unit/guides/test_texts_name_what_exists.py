@@ -67,6 +67,7 @@ FOREIGN = {
 }
 FOREIGN |= {"primary_ip4", "shop_sg_web", "shop_uplink"}  # a variable of NetBox, and rows of an example
 NEW_VARIABLES = {"ovn_controller_watchdog"}  # which docs/development/change-a-role.md shows how to add
+REMOVED_VARIABLES = {"ovn_production"}  # which the porting notes name
 # The sockets of the interconnection databases.
 SOCKETS = {"ovn_ic_nb_db", "ovn_ic_sb_db"}
 # Files of other programs: the settings for OpenStack, and the names that Incus reads.
@@ -190,9 +191,8 @@ def _names() -> set[str]:
 
 
 def test_variables() -> None:
-    assert not _unknown(
-        r"(?<![\w/.-])ovn_[a-z]\w*", _yaml_words() | _python_words() | _names() | SOCKETS | NEW_VARIABLES, *TEXTS
-    )
+    known = _yaml_words() | _python_words() | _names() | SOCKETS | NEW_VARIABLES | REMOVED_VARIABLES
+    assert not _unknown(r"(?<![\w/.-])ovn_[a-z]\w*", known, *TEXTS)
 
 
 def test_modules_roles_and_playbooks() -> None:
