@@ -12,7 +12,9 @@
         msg: >-
           The certificates of {{ __ovn_pki_removed_hosts | join(', ') }} are still valid, because the CA on {{ __ovn_pki_signer }} cannot be used:
           {{ __ovn_pki_authority.msg | default('') }} Correct this, and run the same command again.
-      when: __ovn_pki_authority is unreachable or __ovn_pki_authority is failed
+      when:
+        - __ovn_pki_authority is unreachable or __ovn_pki_authority is failed
+        - __ovn_pki_signer not in __ovn_pki_removed_hosts # a lost host with the only CA must be removable
 
     - name: Exclude the certificates in the CA and on all servers
       ansible.builtin.include_tasks: "{{ role_path }}/tasks/exclude.yml"

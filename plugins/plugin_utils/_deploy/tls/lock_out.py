@@ -41,7 +41,7 @@ def lock_out_plan(
     :param in_use: the hosts that were part of the site until this run. An earlier lock-out does not cover them.
     :param other_names: further names of these hosts, from variables that the inventory does not show.
     """
-    remaining = set()
+    remaining: set[str] = set()
     for group in _GROUPS:
         remaining.update(groups.get(group, ()))
     remaining.difference_update(hosts)
@@ -94,8 +94,11 @@ def lock_out_report(
         problem = "still has valid certificates, because only their CA can lock them out."
         remedy = "If the host leaves your control, follow docs/guides/certificates.md to replace the CA."
     elif not has_ca:
-        problem = "still has valid certificates, because no central host has the CA."
-        remedy = "Restore the CA, or set ovn_pki_ca_host and ovn_pki_ca_directory in the inventory. Then try again."
+        problem = "was not locked out, because no remaining central host has the CA."
+        remedy = (
+            "Restore the CA, or set ovn_pki_ca_host and ovn_pki_ca_directory in the inventory, and try again. "
+            "If the CA is lost, creating a new one locks out the host too."
+        )
     elif not names:
         return {"lines": [f"The certificates of {few(hosts)} stay valid, because another host has the same name."]}
     elif missed:
