@@ -9,6 +9,13 @@
   ansible.builtin.include_tasks: admit_members.yml
   when: __ovn_needs.access
 
+# A host needs OVN's tools as soon as it has a database file.
+- name: Install the database servers on new hosts
+  ansible.builtin.include_role:
+    name: northbound.ovn.ovn_databases
+    tasks_from: install
+  when: __ovn_central_found.new
+
 - name: Install the database files
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_databases
