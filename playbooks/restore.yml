@@ -138,7 +138,9 @@
       northbound.ovn.internal_answer:
         lines: >-
           {{ __ovn_run
-             | northbound.ovn.internal_plan('restore_answer', __ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost, __ovn_all_new) }}
+             | northbound.ovn.internal_plan('restore_answer', __ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost,
+               needs_deploy=__ovn_all_new or __ovn_has_new_ca) }}
       run_once: true
       vars:
         __ovn_all_new: "{{ __ovn_staying | map('extract', hostvars) | map(attribute='__ovn_central_found.new', default=false) is all }}"
+        __ovn_has_new_ca: "{{ 0 in ansible_play_hosts | map('extract', hostvars) | map(attribute='__ovn_uncertified.rc', default=1) }}"

@@ -24,9 +24,20 @@
       when: ovn_tls | default(true) | bool and not ansible_check_mode
 
     - name: Issue certificates of the new CA
-      ansible.builtin.include_role:
-        name: northbound.ovn.ovn_pki
       when: __ovn_uncertified.rc | default(1) == 0
+      block:
+        - name: Read the addresses of the hosts
+          ansible.builtin.include_tasks: ../tasks/addresses.yml
+
+        - name: Issue certificates of the new CA
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_pki
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: ../tasks/stopped.yml
+          vars:
+            __ovn_state: The databases are running, but these hosts have no certificate. Chassis keep their flows.
+            __ovn_others_continue: true
 
     - name: Restart the relays
       ansible.builtin.include_tasks: ../tasks/restart_relay.yml

@@ -60,12 +60,12 @@ def _backup_line(host: str, backup: Result, check: bool) -> str:
 
 
 def restore_answer(
-    run: Result, plan: Result, saved: Result, central: Sequence[str], lost: Sequence[str], is_reinstalled: bool = False
+    run: Result, plan: Result, saved: Result, central: Sequence[str], lost: Sequence[str], needs_deploy: bool = False
 ) -> list[str]:
     """Name the backup from which each database was restored.
 
     :param saved: the result of the backup of the Northbound before a rollback.
-    :param is_reinstalled: whether all central hosts were new, so that they may have a new CA.
+    :param needs_deploy: whether all central hosts were new, or the CA is.
     """
     operation = OperationRun(**run)
     previous = []
@@ -85,8 +85,8 @@ def restore_answer(
     if not lines:
         lines.append("No database needs to be restored.")
     lines += [*plan["notes"], *previous]
-    if is_reinstalled:
-        lines += ["The central hosts are new. Complete their deployment:", f"  Run  {playbook_command('deploy')}"]
+    if needs_deploy:
+        lines += ["Complete the deployment of the reinstalled site:", f"  Run  {playbook_command('deploy')}"]
     return [*lines, *_after_recreation(operation, lost)]
 
 
