@@ -109,6 +109,7 @@ def test_first_backup_needs_the_answers_of_all_hosts() -> None:
     found = {host: {DB: one} for host, one in cluster("c1", "c2", "c3").items()}
     assert without_backup(found) == [DB]
     assert without_backup({"c1": found["c1"]}) == []
+    assert without_backup({**found, "leaving": {DB: member(has_backup=True)}}) == [DB]
     found["c3"][DB]["has_backup"] = True
     assert without_backup(found) == []
 
