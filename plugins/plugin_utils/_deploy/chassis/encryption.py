@@ -80,7 +80,7 @@ def encryption_plan(
     """Return `is_wanted` and the fields of `EncryptionPlan`.
 
     :param ovn_ipsec: the variable on the host that runs the task; an empty string if only the chassis have it.
-    :param readings: a loop of the nb_global module over the central hosts; empty in check mode on a new site.
+    :param readings: a loop of the nb_global module over the central hosts; empty in check mode on a new host.
     :param later_hosts: the hosts of the play's other `serial` batches.
     :param chassis: the result of `chassis_encryption()`.
     """
@@ -93,8 +93,10 @@ def encryption_plan(
         plan = EncryptionPlan(refusals=_failures(readings))
     elif not is_wanted:
         plan = _turn_off(northbound, hosts, has_chassis_group)
-    elif has_central:
+    elif northbound:
         plan = _turn_on(northbound, hosts, has_chassis_group, later_hosts)
+    elif has_central:
+        plan = EncryptionPlan()  # it is unknown whether encryption is on
     else:
         plan = _without_central_hosts(hosts)
     steps = {field: list(values) for field, values in plan._asdict().items()}
@@ -129,14 +131,14 @@ def _is_wanted(ovn_ipsec: bool | str, hosts: Sequence[ChassisEncryption]) -> Opt
 
 
 def _turn_on(
-    northbound: Optional[Northbound],
+    northbound: Northbound,
     hosts: Sequence[ChassisEncryption],
     has_chassis_group: bool,
     later_hosts: Sequence[str],
 ) -> EncryptionPlan:
     waiting = [chassis.host for chassis in hosts if chassis.waits]
     unprepared = [chassis.host for chassis in hosts if not chassis.is_prepared]
-    if northbound and northbound.is_encrypted:
+    if northbound.is_encrypted:
         if northbound.uses_udp or unprepared or not has_chassis_group:
             return EncryptionPlan(block=waiting)
         return EncryptionPlan(writers=[northbound.host], block=waiting)
@@ -150,7 +152,7 @@ def _turn_on(
             "chassis is gone, remove it with the remove_chassis playbook, and delete it from the inventory."
         )
         return EncryptionPlan(refusals=[refusal])
-    if unprepared or northbound is None:
+    if unprepared:
         return EncryptionPlan()
     return EncryptionPlan(writers=[northbound.host], block=waiting)
 

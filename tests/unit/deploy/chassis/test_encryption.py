@@ -48,6 +48,10 @@ def test_early_batch_leaves_its_chassis_unblocked():
     assert plan(True, [OFF], {"h1": WAITING, "h2": {}}, later_hosts=["h2"]) == {}
 
 
+def test_check_mode_on_a_new_chassis_refuses_nothing():
+    assert plan(True, [], {"new": PREPARED, "h2": {}}) == {}
+
+
 def test_inventory_without_the_groups():
     [refusal] = plan(True, [OFF], {"h1": WAITING}, has_chassis_group=False)["refusals"]
     assert "lacks the ovn_chassis group" in refusal
