@@ -3,9 +3,12 @@
   ansible.builtin.import_tasks: preflight.yml
   tags: [ovn_ipsec_preflight, always]
 
-# The ovn_controller role has done this before it created the tunnels.
+# The ovn_controller role has done this before it created the tunnels. A skipped import would overwrite its plan.
 - name: Block unencrypted tunnel packets, or allow them
-  ansible.builtin.import_tasks: policy.yml
+  ansible.builtin.include_tasks:
+    file: policy.yml
+    apply:
+      tags: [ovn_ipsec_configure]
   when: ovn_ipsec is defined and 'northbound.ovn.ovn_controller' not in ansible_parent_role_names | default([])
   tags: [ovn_ipsec_configure]
 
