@@ -256,6 +256,7 @@ DOCUMENT_EDITS = {
     "its port is removed": document(None),
     "it loses the MAC address": document({"addresses": ["02:00:00:00:00:02 10.9.0.2"]}),
     "it loses the address 10.9.0.2": document({"addresses": ["02:00:00:00:00:01 10.9.0.3"]}),
+    "its port security no longer permits 10.9.0.2": document({"port_security": ["02:00:00:00:00:01 10.9.0.20"]}),
     "only gw2 may run it": document({"options": {"requested-chassis": "gw2"}}),
     "its gateway 10.9.0.1 disappears": document({}, gateway="10.9.0.254/24"),
     "it is disconnected from VLAN 5": document({}, vlan=None),
@@ -275,6 +276,7 @@ def test_documents_are_guarded(site: Networks) -> None:
         )
     for harmless in (
         {"enabled": False},
+        {"port_security": ["02:00:00:00:00:01 10.9.0.2"]},
         {"options": {"requested-chassis": "gw1,gw2"}},
         {"addresses": ["02:00:00:00:00:01 10.9.0.2 10.9.0.3"]},
     ):

@@ -86,7 +86,8 @@ class Clone:
     def apply(self, fails: str | None = "", job: dict[str, str] | None = None, **settings: Any) -> RunAnswer:
         documents = self.path / "documents"
         self.runs.checkout = document_settings(documents, [], [], self.path.name, job or {})
-        self.runs.documents = {owner: json.loads((documents / owner / "network.json").read_text()) for owner in OWNERS}
+        files = documents.glob("*/network.json")
+        self.runs.documents = {file.parent.name: json.loads(file.read_text()) for file in files}
         return self.runs.apply(fails, **settings)
 
 
@@ -236,14 +237,28 @@ def test_undone_change_needs_a_confirmation(clone: Callable[..., Clone]) -> None
     first.apply(REPEATS)
 
 
-def test_undone_change_that_is_reverted_and_committed_again(clone: Callable[..., Clone]) -> None:
+@pytest.mark.parametrize("owner", ["shop", "new"])
+def test_undone_change_that_is_reverted_and_committed_again(clone: Callable[..., Clone], owner: str) -> None:
     first = clone("first")
-    first.commit("shop", "a", "b")
+    first.commit(owner, "a", "b")
     first.apply()
-    first.runs.undo("shop")
+    first.runs.undo(owner)
+    first.apply(REPEATS)
     for _step in ("revert", "revert the revert"):
         first.git("revert", "--no-edit", "HEAD")
     assert first.apply().changed
+
+
+def test_summary_of_a_document_names_its_rules(clone: Callable[..., Clone]) -> None:
+    first = clone("first")
+    file = first.path / "documents/lab/network.json"
+    file.parent.mkdir()
+    for match in ("ip4.src == 10.9.0.0/24 && tcp.dst == 22", "tcp.dst == 22"):
+        acl = {"direction": "to-lport", "priority": 1000, "action": "allow-related", "match": match}
+        file.write_text(json.dumps({"port_groups": [{"name": "admins", "acls": [acl]}]}))
+        first.commit_all()
+        lines = first.apply().lines
+    assert "lab: created port_groups admins acls to-lport 1000 tcp.dst == 22" in [line.strip() for line in lines]
 
 
 def test_branch_that_is_corrected_and_squashed(clone: Callable[..., Clone]) -> None:

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from typing import Optional
 
@@ -184,19 +184,25 @@ def _unrouted_pool(switch: Switch) -> Iterator[AddressConflict]:
 # -- port security ---------------------------------------------------------------------
 
 
-def _blocked(switch: Switch, uuid: str) -> Iterator[AddressConflict]:
-    port = switch.ports[uuid]
-    if port.get("type"):
-        return
-    rules = _security_rules(port)
-    if rules is None:
-        return
+def blocked_addresses(port_security: Iterable[str], entries: Iterable[str]) -> list[str]:
+    """Return the MAC and IP addresses in some entries of `addresses` that `port_security` does not permit."""
+    rules = _security_rules(port_security)
+    if not rules:
+        return []
     missing = []
-    for mac, ips in map(parse_numbers, switch.entries(uuid)):
+    for mac, ips in map(parse_numbers, entries):
         if mac in rules:
             missing += [text_of(ip) for ip in ips if not _is_permitted(ip, rules[mac])]
         elif mac:
             missing.append(mac)
+    return missing
+
+
+def _blocked(switch: Switch, uuid: str) -> Iterator[AddressConflict]:
+    port = switch.ports[uuid]
+    if port.get("type"):
+        return
+    missing = blocked_addresses(port["port_security"], switch.entries(uuid))
     if missing:
         label = f"{few(dict.fromkeys(missing))} of {switch.label(uuid)}"
         diagnostic = Diagnostic(
@@ -209,10 +215,10 @@ def _blocked(switch: Switch, uuid: str) -> Iterator[AddressConflict]:
         yield AddressConflict("addresses that port security drops", diagnostic, (uuid,))
 
 
-def _security_rules(port: Row) -> Optional[dict[Optional[str], list[list[SubnetRange]]]]:
+def _security_rules(port_security: Iterable[str]) -> Optional[dict[Optional[str], list[list[SubnetRange]]]]:
     """Return the IP addresses of each element of `port_security`, by MAC address; `None` if an element has none."""
     rules: dict[Optional[str], list[list[SubnetRange]]] = {}
-    for entry in port["port_security"]:
+    for entry in port_security:
         mac, _ips = parse_numbers(entry.replace(",", " "))
         if not mac:
             return None

@@ -24,6 +24,7 @@ class OwnerPlan(NamedTuple):
 
     :param is_staged: it has operations, if only to record its repository.
     :param summary: the change in the terms of a network definition; empty for other documents.
+    :param rows: the change of another document, with a line for each of its first rows.
     :param unowned: the rows without an owner inside the owner's rows.
     """
 
@@ -33,6 +34,7 @@ class OwnerPlan(NamedTuple):
     digest: str
     counts: Counts
     summary: list[str]
+    rows: list[str]
     unowned: list[UnownedRow]
     interruptions: list[Interruption]
     warnings: list[Diagnostic]

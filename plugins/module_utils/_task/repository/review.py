@@ -5,13 +5,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ..._base.errors import NotFound, TaskError
 from ..._base.ovsdb.client import Client
+from ..._base.text import printable
 from ..._manage.repository.documents import OwnerChange
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
 from ..._manage.topology.checks.foreign_rules import ForeignRule, foreign_rules
+from ..._manage.topology.document.diff import RowChange
 from ..._manage.topology.history.backup_files import BackupFailed
 from ..._manage.topology.history.last_change import last_change
 from ..._manage.topology.ownership.journal import time_of
@@ -22,6 +24,8 @@ from .next_hops import changed_next_hops
 from .results import BackupSearch, LastChange, OwnerPlan, SitePlan, UndoneChange
 from .side_effects import lost_failovers, lost_groups, undone_manual_edits
 from .task import AUTOMATIC_ROLLBACK, RepositoryTask
+
+_LISTED_ROWS = 10
 
 
 def compare(task: RepositoryTask) -> SitePlan:
@@ -134,11 +138,25 @@ def _owner_plan(task: RepositoryTask, owner: str, change: OwnerChange) -> OwnerP
         digest=result["digest"],
         counts=result["counts"],
         summary=result.get("changes", []),
+        rows=_row_lines(change.outcome.changes),
         unowned=change.outcome.plans[-1].unowned,
         interruptions=list(change.record.reviewed.interruptions),
         warnings=change.warnings,
         diff=result.get("diff", {}),
     )
+
+
+def _row_lines(changes: Sequence[RowChange]) -> list[str]:
+    """Name the first changed rows by their places in the document."""
+    lines = []
+    for change in changes[:_LISTED_ROWS]:
+        line = f"{change.action} {' '.join(change.where)}"
+        if change.before is not None and change.after is not None:
+            line += f": {', '.join(change.after)}"
+        lines.append(printable(line))
+    if len(changes) > _LISTED_ROWS:
+        lines.append(f"and {len(changes) - _LISTED_ROWS} more; --diff shows all")
+    return lines
 
 
 def find_backups(task: RepositoryTask) -> BackupSearch:

@@ -181,7 +181,11 @@ class TrackedDirectory(OwnerDirectory):
 
     def _change_between(self, before: Optional[Source], source: Source) -> set[str]:
         """Return the values that differ between two commits; none if this history lacks one of them."""
-        if before is None or before.checkout or not self._has(source.commit) or not self._has(before.commit):
+        if not self._has(source.commit):
+            return set()
+        if before is None:  # the commit has created the directory
+            return self._versions.changes({}, self._versions.at(source.commit))
+        if before.checkout or not self._has(before.commit):
             return set()
         return self._versions.changes(self._versions.at(before.commit), self._versions.at(source.commit))
 

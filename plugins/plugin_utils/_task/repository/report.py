@@ -48,8 +48,8 @@ def counts_text(counts: Counts) -> str:
 
 
 def summary(plan: OwnerPlan) -> list[str]:
-    """Return the change of a network by the names in its definition, and of another document in numbers of rows."""
-    return plan.summary or [counts_text(plan.counts)]
+    """Return the change of a network by the names in its definition, and of another document by its rows."""
+    return plan.summary or [counts_text(plan.counts), *plan.rows]
 
 
 def change_lines(planned: SitePlan, has_diff: bool) -> list[str]:

@@ -15,16 +15,20 @@ from ...._base.ovsdb.client import Client
 from ...._base.ovsdb.view import Row, View
 from ...._ovn.network.row_marks import workload_name
 from ...._ovn.network.rows import PORTS, ROUTER_PORTS, SWITCHES
+from ...address_conflicts.port_rules import blocked_addresses
 from ..planner.plan import TreePlan
 from .interruption import effect_of_exclusion
 
-_COLUMNS = {
-    PORTS: ("name", "type", "up", "addresses", "dynamic_addresses", "options", "tag_request", "external_ids"),
+# The columns in which another value can cut a port off.
+_VITAL = {
+    PORTS: ("name", "type", "addresses", "port_security", "options", "tag_request"),
     ROUTER_PORTS: ("name", "networks"),
+}
+_COLUMNS = {
+    PORTS: (*_VITAL[PORTS], "up", "dynamic_addresses", "external_ids"),
+    ROUTER_PORTS: _VITAL[ROUTER_PORTS],
     SWITCHES: ("name",),
 }
-# The columns in which another value can cut a port off.
-_VITAL = {PORTS: {"name", "type", "addresses", "options", "tag_request"}, ROUTER_PORTS: {"name", "networks"}}
 _LINKS = ("router", "localnet")
 
 
@@ -47,7 +51,9 @@ def port_losses(client: Client, plan: TreePlan) -> list[PortLoss]:
     edited: dict[str, list[str]] = {PORTS: [], ROUTER_PORTS: []}
     for change in plan.changes:
         table = change.entity.table
-        if table in _VITAL and change.before is not None and (change.after is None or _VITAL[table] & {*change.after}):
+        if table not in _VITAL or change.before is None:
+            continue
+        if change.after is None or change.after.keys() & _VITAL[table]:
             edited[table].append(change.uuid)
     if not any(edited.values()):
         return []
@@ -108,6 +114,8 @@ def _changes_of_port(old: Row, new: Row) -> Iterator[PortLoss]:
     chassis = _requested_chassis(new)
     if chassis not in ((), _requested_chassis(old)):
         yield _loss(old, "chassis", effect_of_exclusion(chassis))._replace(chassis=chassis)
+    if blocked := ", ".join(sorted(_newly_blocked(old, new))):
+        yield _loss(old, "further_addresses", f"its port security no longer permits {blocked}")
     if any("dynamic" in entry or entry == "unknown" for entry in new.addresses):
         return
     entries = [*old.addresses, old.dynamic_addresses]
@@ -115,6 +123,11 @@ def _changes_of_port(old: Row, new: Row) -> Iterator[PortLoss]:
         yield _loss(old, "mac", f"it loses the MAC address {macs}, and is offline until you reconfigure it")
     if ips := ", ".join(sorted({*ips_of(entries)} - {*ips_of(new.addresses)})):
         yield _loss(old, "addresses", f"it loses the address {ips}, and is cut off until you reconfigure it")
+
+
+def _newly_blocked(old: Row, new: Row) -> set[str]:
+    entries = [*new.addresses, new.dynamic_addresses or ""]
+    return set(blocked_addresses(new.port_security, entries)) - set(blocked_addresses(old.port_security, entries))
 
 
 def _requested_chassis(port: Row) -> tuple[str, ...]:
