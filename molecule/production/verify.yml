@@ -11,6 +11,8 @@
   tasks:
     - name: Verify one behaviour
       ansible.builtin.include_tasks: "{{ lab_behaviour }}"
-      loop: "{{ lab_behaviours | default(['tasks/firewall.yml', 'tasks/guard.yml', 'tasks/nightly.yml', 'tasks/sources.yml', 'tasks/members.yml']) }}"
+      loop: "{{ lab_behaviours | default(lab_all) }}"
+      vars:
+        lab_all: [tasks/updates.yml, tasks/firewall.yml, tasks/guard.yml, tasks/nightly.yml, tasks/sources.yml, tasks/members.yml]
       loop_control:
         loop_var: lab_behaviour
