@@ -25,4 +25,4 @@
   ansible.builtin.import_role:
     name: northbound.ovn.ovn_packages
   vars:
-    __ovn_packages_names: "{{ __ovn_northd_list | northbound.ovn.internal_plan('packages_of') }}"
+    __ovn_packages_names: "{{ __ovn_names_own.central_packages }}"
