@@ -10,6 +10,13 @@
         mode: "0644"
       changed_when: false
 
+    - name: Allow unattended upgrades from the package source of updates.yml
+      ansible.builtin.copy:
+        dest: /etc/apt/apt.conf.d/60lab
+        content: "Unattended-Upgrade::Origins-Pattern { \"origin=*\"; };\n"
+        mode: "0644"
+      changed_when: false
+
     - name: Try a night with and without the role's files
       ansible.builtin.include_tasks: night.yml
       loop: [false, true]
