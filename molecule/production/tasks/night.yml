@@ -15,7 +15,7 @@
       trap 'cp -p /root/dpkg-status /var/lib/dpkg/status' EXIT
       sed -i '/^Package: \(ovn-\|openvswitch\|python3-openvswitch\)/,/^$/{s/^Version: .*/&~/;/^\(Depends\|Recommends\):/s/ (= [^)]*)//g}' /var/lib/dpkg/status
       unattended-upgrades --dry-run --debug 2>&1
-      apt-get --simulate install ovn-host
+      apt-get --simulate install ovn-common ovn-host
   register: lab_night
   changed_when: false
   failed_when: >-
