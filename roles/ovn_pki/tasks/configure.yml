@@ -41,7 +41,7 @@
     - not ansible_check_mode
     - __ovn_pki_found.authorities | length > 0
 
-- name: Block the chassis at the database ports
+- name: Add the host to the database port filter
   ansible.builtin.include_role:
     name: northbound.ovn.ovn_firewall
     tasks_from: block_chassis
@@ -49,7 +49,7 @@
       tags: [ovn_pki_configure]
   when:
     - __ovn_pki_does_site_steps
-    - "'ovn_chassis' in group_names or 'ovn_vtep' in group_names"
+    - group_names | intersect(['ovn_chassis', 'ovn_vtep', 'ovn_clients', 'ovn_sb_relay']) | length > 0
 
 - name: Issue the host certificate
   ansible.builtin.include_tasks: certificate.yml

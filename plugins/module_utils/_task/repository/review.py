@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 
 from ..._base.errors import NotFound, TaskError
 from ..._base.ovsdb.client import Client
-from ..._base.text import printable
+from ..._base.text import few_lines, printable
 from ..._manage.repository.documents import OwnerChange
 from ..._manage.repository.plan import RepositoryPlan, plan_in_any_order
 from ..._manage.topology.checks.foreign_rules import ForeignRule, foreign_rules
@@ -149,14 +149,12 @@ def _owner_plan(task: RepositoryTask, owner: str, change: OwnerChange) -> OwnerP
 def _row_lines(changes: Sequence[RowChange]) -> list[str]:
     """Name the first changed rows by their places in the document."""
     lines = []
-    for change in changes[:_LISTED_ROWS]:
+    for change in changes:
         line = f"{change.action} {' '.join(change.where)}"
         if change.before is not None and change.after is not None:
             line += f": {', '.join(change.after)}"
         lines.append(printable(line))
-    if len(changes) > _LISTED_ROWS:
-        lines.append(f"and {len(changes) - _LISTED_ROWS} more; --diff shows all")
-    return lines
+    return few_lines(lines, _LISTED_ROWS)
 
 
 def find_backups(task: RepositoryTask) -> BackupSearch:
