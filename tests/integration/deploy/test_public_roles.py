@@ -222,7 +222,7 @@ def test_role_for_some_hosts_of_the_play(directory):
     play = play_of("ovn_databases")
     play["tasks"][0]["when"] = "'ovn_central' in group_names"
     output = run_plays(directory, {"some": play}, groups=[], hosts=["h1", "h2"], options=["-icentral.yml"])["some"]
-    assert "Check that no lost database has backups" in output
+    assert "Check that no lost database is replaced" in output
     assert FAILED not in output
 
 

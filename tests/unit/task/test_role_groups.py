@@ -44,7 +44,7 @@ def test_chassis(groups, is_deployed, has_full_access, expected):
 
 @pytest.mark.parametrize(
     ("is_chassis", "has_access", "expected"),
-    [(True, False, ["refusals"]), (True, True, ["warnings"]), (False, False, ["warnings"]), (False, True, [])],
+    [(True, False, ["refusals"]), (True, True, ["warnings"]), (False, False, ["refusals"]), (False, True, [])],
 )
 def test_certificate(is_chassis, has_access, expected):
     assert verdict(unlisted_certificate(play(), is_chassis, has_access)) == expected

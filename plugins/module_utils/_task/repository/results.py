@@ -24,7 +24,7 @@ class OwnerPlan(NamedTuple):
 
     :param is_staged: it has operations, if only to record its repository.
     :param summary: the change in the terms of a network definition; empty for other documents.
-    :param rows: the change of another document, with a line for each of its first rows.
+    :param rows: the change of another document, with a line for each of its first rows; empty for a new owner.
     :param unowned: the rows without an owner inside the owner's rows.
     """
 

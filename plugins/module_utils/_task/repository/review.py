@@ -138,7 +138,7 @@ def _owner_plan(task: RepositoryTask, owner: str, change: OwnerChange) -> OwnerP
         digest=result["digest"],
         counts=result["counts"],
         summary=result.get("changes", []),
-        rows=_row_lines(change.outcome.changes),
+        rows=_row_lines(change.outcome.changes) if change.outcome.plans[-1].owned else [],
         unowned=change.outcome.plans[-1].unowned,
         interruptions=list(change.record.reviewed.interruptions),
         warnings=change.warnings,
