@@ -5,6 +5,7 @@ all:
     lab_prefix: ovn-rotate
     lab_suite: trixie
     lab_net: "10.198"
+    lab_offline: true
 
 ovn_central:
   hosts:
