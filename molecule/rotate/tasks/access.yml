@@ -1,11 +1,11 @@
 ---
-# Connects to `access.ports` of the central hosts with the files in /run/`access.copy`, from an address that the port filter admits. Every server must accept
+# Connects to `access.ports` of the central hosts with the files in /run/`access.name`, from an address that the port filter admits. Every server must accept
 # them, or with `access.accepted: false` reject them.
-- name: Connect with the certificate of {{ access.copy ~ access.suffix | default('') }}
+- name: Connect with the certificate of {{ access.name ~ access.suffix | default('') }}
   northbound.ovn.tls_info:
-    private_key: /run/{{ access.copy }}/key.pem{{ access.suffix | default('') }}
-    certificate: /run/{{ access.copy }}/cert.pem{{ access.suffix | default('') }}
-    ca_cert: /run/{{ access.copy }}/ca.pem
+    private_key: /run/{{ access.name }}/key.pem{{ access.suffix | default('') }}
+    certificate: /run/{{ access.name }}/cert.pem{{ access.suffix | default('') }}
+    ca_cert: /run/{{ access.name }}/ca.pem
     peers: "{{ lab_servers }}"
   register: lab_access
   failed_when: >-

@@ -1,5 +1,5 @@
 ---
-# Copies the TLS files of `keys_of.host` to /run/`keys_of.copy` on this host.
+# Copies the TLS files of `keys_of.host` to /run/`keys_of.name` on this host.
 - name: Read the TLS files of {{ keys_of.host }}
   ansible.builtin.shell: cd /etc/ovn/tls && tar -cf /run/keys.tar . && base64 /run/keys.tar
   register: lab_keys
@@ -8,6 +8,6 @@
 
 - name: Keep a copy of them
   ansible.builtin.shell:
-    cmd: mkdir /run/{{ keys_of.copy }} && base64 -d > /run/keys.tar && tar -C /run/{{ keys_of.copy }} -xf /run/keys.tar
+    cmd: mkdir /run/{{ keys_of.name }} && base64 -d > /run/keys.tar && tar -C /run/{{ keys_of.name }} -xf /run/keys.tar
     stdin: "{{ lab_keys.stdout }}"
   changed_when: true

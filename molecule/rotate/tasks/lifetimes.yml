@@ -48,4 +48,4 @@
 
 - name: Check that the outside client still connects
   ansible.builtin.include_tasks: access.yml
-  vars: {access: {copy: outside, ports: [6641, 16642], accepted: true}}
+  vars: {access: {name: outside, ports: [6641, 16642], accepted: true}}

@@ -2,12 +2,12 @@
 # A removed chassis loses its access, whether it is reachable or not, and a new host takes its name. Traffic between the other chassis continues.
 - name: Copy the keys of h3
   ansible.builtin.include_tasks: copy_keys.yml
-  vars: {keys_of: {host: h3, copy: first-h3}}
+  vars: {keys_of: {host: h3, name: first-h3}}
 
 - name: Check that the Southbound accepts the current and the previous certificate
   ansible.builtin.include_tasks: access.yml
   loop: &suffixes ["", .old]
-  vars: {access: {copy: first-h3, suffix: "{{ item }}", ports: [6642, 16642, 6644], accepted: true}}
+  vars: {access: {name: first-h3, suffix: "{{ item }}", ports: [6642, 16642, 6644], accepted: true}}
 
 - name: Start the streams
   ansible.builtin.include_tasks: ../../resources/streams/begin.yml
@@ -32,7 +32,7 @@
 - name: Check that every port rejects both certificates
   ansible.builtin.include_tasks: access.yml
   loop: *suffixes
-  vars: {access: {copy: first-h3, suffix: "{{ item }}", ports: [6641, 6642, 16642, 6643, 6644], accepted: false}}
+  vars: {access: {name: first-h3, suffix: "{{ item }}", ports: [6641, 6642, 16642, 6643, 6644], accepted: false}}
 
 - name: Deploy a chassis with the same name
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
@@ -40,7 +40,7 @@
 
 - name: Copy the keys of the new h3
   ansible.builtin.include_tasks: copy_keys.yml
-  vars: {keys_of: {host: h3, copy: second-h3}}
+  vars: {keys_of: {host: h3, name: second-h3}}
 
 - name: Hold a connection with them
   ansible.builtin.command:
@@ -62,8 +62,8 @@
 - name: Check that the Southbound accepts only the new h3
   ansible.builtin.include_tasks: access.yml
   loop:
-    - {copy: first-h3, ports: [6642], accepted: false}
-    - {copy: second-h3, ports: [6642], accepted: true}
+    - {name: first-h3, ports: [6642], accepted: false}
+    - {name: second-h3, ports: [6642], accepted: true}
   loop_control:
     loop_var: access
 
@@ -97,7 +97,7 @@
 
 - name: Check that every port rejects the unreachable host
   ansible.builtin.include_tasks: access.yml
-  vars: {access: {copy: second-h3, ports: [6641, 6642, 16642, 6643, 6644], accepted: false}}
+  vars: {access: {name: second-h3, ports: [6641, 6642, 16642, 6643, 6644], accepted: false}}
 
 - name: Evaluate the streams
   ansible.builtin.include_tasks: ../../resources/streams/end.yml

@@ -2,11 +2,11 @@
 # A removed member loses its access and its copy of the CA. It joins again with a new certificate, and so does h3.
 - name: Copy the keys of c3
   ansible.builtin.include_tasks: copy_keys.yml
-  vars: {keys_of: {host: c3, copy: c3}}
+  vars: {keys_of: {host: c3, name: c3}}
 
 - name: Check that every port accepts them
   ansible.builtin.include_tasks: access.yml
-  vars: {access: {copy: c3, ports: &ports [6641, 6642, 16642, 6643, 6644], accepted: true}}
+  vars: {access: {name: c3, ports: &ports [6641, 6642, 16642, 6643, 6644], accepted: true}}
 
 - name: Start the streams
   ansible.builtin.include_tasks: ../../resources/streams/begin.yml
@@ -26,7 +26,7 @@
 
 - name: Check that the other members reject c3
   ansible.builtin.include_tasks: access.yml
-  vars: {access: {copy: c3, hosts: [c1, c2], ports: *ports, accepted: false}}
+  vars: {access: {name: c3, hosts: [c1, c2], ports: *ports, accepted: false}}
 
 - name: Add c3 again
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
@@ -40,7 +40,7 @@
 - name: Check that all members reject all removed hosts
   ansible.builtin.include_tasks: access.yml
   loop: [c3, first-h3, second-h3]
-  vars: {access: {copy: "{{ item }}", ports: *ports, accepted: false}}
+  vars: {access: {name: "{{ item }}", ports: *ports, accepted: false}}
 
 - name: Reconnect all clients
   ansible.builtin.include_tasks: reconnect.yml
