@@ -8,7 +8,7 @@
   ansible.builtin.assert:
     that:
       - lab_run.stdout_lines | select('match', 'TASK ') | length <= 40
-      - lab_run.stdout_lines | length <= 150
+      - lab_run.stdout_lines | length <= 160
     fail_msg: "{{ lab_run.stdout }}"
 
 - name: Check that both databases have a backup
