@@ -136,6 +136,7 @@ class Framer:
 
 
 # Of the local socket, which only root can open, and only where the server runs.
+_TLS_CLOSED = (ssl.SSLEOFError, ssl.SSLZeroReturnError)  # which one depends on the release of Python
 _REMEDIES = {
     errno.EACCES: "run the task as root (become: true)",
     errno.ENOENT: "run the task on a host with a running server",
@@ -262,7 +263,7 @@ class Connection:
                 error, chunk = self._stream.recv(CHUNK)
         except ssl.SSLWantReadError:
             return None
-        except (ssl.SSLZeroReturnError, ssl.SSLEOFError):
+        except _TLS_CLOSED:
             error, chunk = 0, b""
         except ssl.SSLError as e:  # with TLS 1.3, a client only learns here that the server rejects its certificate
             raise self._tls_failed(e) from e
@@ -278,7 +279,7 @@ class Connection:
         return bytes(chunk)
 
     def _tls_failed(self, error: Exception) -> TlsFailed:
-        if isinstance(error, ssl.SSLEOFError):  # a server with TLS reports why it rejects a client
+        if isinstance(error, _TLS_CLOSED):  # a server with TLS reports why it rejects a client
             remedy = "use tcp: if the server does not use TLS"
         else:
             remedy = (
@@ -288,7 +289,7 @@ class Connection:
         failure = TlsFailed(
             f"TLS with {self.server} failed: {error}", remedy=remedy, remote=self.remote, details=str(error)
         )
-        failure.was_closed = isinstance(error, ssl.SSLEOFError)
+        failure.was_closed = isinstance(error, _TLS_CLOSED)
         return failure
 
     def close(self) -> None:
