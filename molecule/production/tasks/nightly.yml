@@ -15,7 +15,7 @@
         dest: /etc/apt/apt.conf.d/60lab
         content: "Unattended-Upgrade::Origins-Pattern { \"origin=*\"; };\n"
         mode: "0644"
-      changed_when: false
+      changed_when: false # this prepares the lab, the deployment stays the same
 
     - name: Try a night with and without the role's files
       ansible.builtin.include_tasks: night.yml

@@ -21,7 +21,7 @@
         cmd: rm -rf {{ groups['lab'] | map('extract', hostvars, 'ansible_host') | map('regex_replace', '.+', lab_copies) | join(' ') }}
       vars:
         lab_copies: ~/.local/state/northbound.ovn/backups/\g<0>-*
-      changed_when: false
+      changed_when: false # rm does not report whether there were any
 
     - name: Remove the networks
       containers.podman.podman_network:

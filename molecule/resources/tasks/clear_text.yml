@@ -7,7 +7,7 @@
       rm -f /tmp/clear.log /tmp/clear.pcap
       systemd-run --quiet --collect --unit=lab-capture --property=RuntimeMaxSec=3600 --property=StandardError=file:/tmp/clear.log \
         tcpdump --immediate-mode -U -nn -i phy0 -w /tmp/clear.pcap udp port 6081 or icmp
-  changed_when: false
+  changed_when: false # this prepares the lab, the deployment stays the same
   delegate_to: h1
 
 - name: Wait until the capture has begun

@@ -33,7 +33,7 @@
   ansible.builtin.command:
     argv: "{{ lab_deploy + ['--limit=h2', '--extra-vars=ovn_controller_state=absent'] }}"
   register: lab_refused
-  changed_when: false
+  changed_when: false # a refused run changes nothing
   failed_when: lab_refused.rc == 0 or 'ovn_remove_chassis_ports=true' not in lab_refused.stdout
   delegate_to: localhost
   vars: {ansible_connection: local, ansible_python_interpreter: "{{ ansible_playbook_python }}"}

@@ -3,7 +3,7 @@
 - name: Read the TLS files of {{ keys_of.host }}
   ansible.builtin.shell: cd /etc/ovn/tls && tar -cf /run/keys.tar . && base64 /run/keys.tar
   register: lab_keys
-  changed_when: false
+  changed_when: false # it only reads
   delegate_to: "{{ keys_of.host }}"
 
 - name: Keep a copy of them

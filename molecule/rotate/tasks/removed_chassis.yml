@@ -57,7 +57,7 @@
               server.sendall(b'{"id": "echo", "method": "echo", "params": []}')
               if not server.recv(1000):
                   break
-              time.sleep(1)
+              time.sleep(1)  # between keepalives; no check depends on it
 
 - name: Check that the Southbound accepts only the new h3
   ansible.builtin.include_tasks: access.yml
@@ -75,7 +75,7 @@
 
 - name: Check that the connection is still open
   ansible.builtin.command: systemctl status lab-removed
-  changed_when: false
+  changed_when: false # it only reads
 
 - name: Remove h3 while it is unreachable
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
@@ -89,7 +89,7 @@
 - name: Check that the connection has ended
   ansible.builtin.command: systemctl status lab-removed
   register: lab_held
-  changed_when: false
+  changed_when: false # it only reads
   failed_when: lab_held.rc not in [3, 4] # stopped, or already forgotten
   until: lab_held is not failed
   retries: 30

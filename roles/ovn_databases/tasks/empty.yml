@@ -8,7 +8,7 @@
   register: __ovn_databases_earlier
 
 # Also on the chassis that the play or --limit leaves out.
-- name: Look for workloads on the chassis
+- name: Check the chassis for workloads
   ansible.builtin.command:
     argv: [sh, -c, "{{ lookup('ansible.builtin.file', 'chassis-use.sh') }}"]
     expand_argument_vars: false

@@ -1,6 +1,6 @@
 ---
 # The timers make their first backups up to a day later.
-- name: Take the first backups
+- name: Write the first backups
   ansible.builtin.command:
     argv: [/usr/local/sbin/ovn-backup.sh, "{{ item }}", "{{ ovn_databases_backup_directory }}", "0"]
     creates: "{{ ovn_databases_backup_directory }}/{{ item }}-*Z.db.gz" # so that check mode reports the change

@@ -2,7 +2,7 @@
 # Before empty databases replace lost ones.
 
 # The daemons reject a database that is older than their copy. A reset has no effect on a daemon that is connected.
-- name: Let the clients accept the empty databases
+- name: Reset the clients' cluster state
   ansible.builtin.shell:
     cmd: |
       ovn-appctl --timeout=10 -t ovn-controller sb-cluster-state-reset

@@ -1,6 +1,6 @@
 ---
 # For a reachable host that has stopped being a chassis or a member. __ovn_pki_was_in_use tells whether it was one until this run.
-- name: Take the access of a removed host
+- name: Revoke the access of a removed host
   when: __ovn_pki_kept_groups | length == 0 or __ovn_pki_leaves_central
   block:
     # The keys are deleted last, so a key also shows that an interrupted run must continue.

@@ -18,7 +18,7 @@
         msg: "The certificates are still valid, because the CA on {{ __ovn_pki_signer }} was not updated: {{ __ovn_pki_authority.msg | default('') }}"
       when: __ovn_pki_authorities | length == 0
 
-    - name: Make the servers reject the removed hosts
+    - name: Install the CA certificates that exclude the removed hosts
       northbound.ovn.internal_tls_rotation:
         step: refresh
         ca_cert: "{{ item.path }}"

@@ -86,20 +86,20 @@ def test_serial_adds_no_member() -> None:
 
 
 @pytest.mark.parametrize(
-    ("found", "is_new_site", "creates_empty"),
+    ("found", "creates_empty"),
     [
-        (member(), True, True),
-        (member("standalone"), True, True),  # as the package leaves it
-        (member(has_listeners_file=True), False, True),
-        (member("standalone", content=True), False, False),
-        (member("standalone", has_listeners_file=True), False, False),
-        (member("standalone", listeners=[{"targets": ["ptcp:6641"]}]), False, False),
-        (member("clustered", among=("c1",)), False, False),
+        (member(), True),
+        (member("standalone"), True),  # as the package leaves it
+        (member(has_listeners_file=True), True),
+        (member("standalone", content=True), False),
+        (member("standalone", has_listeners_file=True), False),
+        (member("standalone", listeners=[{"targets": ["ptcp:6641"]}]), False),
+        (member("clustered", among=("c1",)), False),
     ],
 )
-def test_only_a_site_without_clients_is_new(found: dict[str, Any], is_new_site: bool, creates_empty: bool) -> None:
+def test_when_a_database_would_be_empty(found: dict[str, Any], creates_empty: bool) -> None:
     planned = cluster_plan({DB: addresses("c1")}, "raft", {"c1": {DB: found}})
-    assert (planned["is_new_site"], DB in planned["creates_empty"]) == (is_new_site, creates_empty)
+    assert (DB in planned["creates_empty"]) == creates_empty
 
 
 def test_first_backup_needs_the_answers_of_all_hosts() -> None:
