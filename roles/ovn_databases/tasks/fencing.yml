@@ -16,6 +16,5 @@
     given:
       status: "{{ __ovn_databases_fencing.results[0].stdout }}"
       quorum: "{{ __ovn_databases_fencing.results[1].stdout }}"
-      accepted: "{{ ovn_accept_warnings | default([]) }}"
     refusal: No database was changed.
   run_once: true

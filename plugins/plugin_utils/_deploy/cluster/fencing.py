@@ -6,12 +6,9 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 from xml.etree import ElementTree
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.acceptance import Acceptance
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
-from ansible_collections.northbound.ovn.plugins.module_utils._base.errors import Stopped
 
 WITHOUT_FENCING = Diagnostic(
     "pacemaker_without_fencing",
@@ -22,20 +19,15 @@ WITHOUT_FENCING = Diagnostic(
 )
 
 
-def fencing_check(status: str, quorum: str, accepted: Any) -> dict[str, list[str]]:
-    """Refuse a pair that a network partition would split.
+def fencing_check(status: str, quorum: str) -> dict[str, list[Diagnostic]]:
+    """Return the warning that stops a pair which a network partition would split.
 
     :param status: the output of `crm_mon --output-as=xml`.
     :param quorum: the output of `corosync-quorumtool -s`.
-    :param accepted: ovn_accept_warnings.
     """
     if survives_partition(status, quorum):
-        return {"refusals": []}
-    try:
-        Acceptance(accepted, "ovn_accept_warnings").gate([WITHOUT_FENCING])
-    except Stopped as error:
-        return {"refusals": error.message.splitlines()}
-    return {"refusals": []}
+        return {"warnings": []}
+    return {"warnings": [WITHOUT_FENCING]}
 
 
 def survives_partition(status: str, quorum: str) -> bool:

@@ -93,5 +93,5 @@ def test_pair_needs_fencing_or_a_third_vote(fencing: str, policy: str, votes: in
     options = f'<cluster_options stonith-enabled="{fencing}" no-quorum-policy="{policy}"/>'
     status = f"<pacemaker-result><summary>{options}</summary></pacemaker-result>"
     quorum = f"Votequorum information\n----------------------\nExpected votes:   {votes}\nHighest expected: {votes}\n"
-    assert bool(fencing_check(status, quorum, [])["refusals"]) == is_refused
-    assert fencing_check(status, quorum, ["pacemaker_without_fencing"])["refusals"] == []
+    codes = [warning.code for warning in fencing_check(status, quorum)["warnings"]]
+    assert codes == (["pacemaker_without_fencing"] if is_refused else [])
