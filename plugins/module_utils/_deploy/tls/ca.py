@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import contextlib
-import os
 from datetime import datetime, timedelta, timezone
 from typing import Any
 
@@ -27,19 +26,19 @@ from .removed import Removed
 def read(ca_cert: str, ca_key: str) -> tuple[Any, Any]:
     """The certificate of the CA, and the private key that belongs to it.
 
-    While a CA is replaced, its key has another name.
+    While a CA is replaced, its key has another name. The other key files can be missing or damaged.
     """
     try:
         certificate: Any = x509.load_pem_x509_certificate(read_file(ca_cert))
-        files = [path for path in (ca_key, f"{ca_key}.new", f"{ca_key}.old") if os.path.exists(path)]
-        keys: list[Any] = [serialization.load_pem_private_key(read_file(path), None) for path in files]
-    except (OSError, TypeError, ValueError) as e:
+    except (OSError, ValueError) as e:
         raise InvalidValue(f"The files of the CA cannot be read: {e}. Restore its directory.") from e
-    for key in keys:
-        if _identifier(key) == _identifier(certificate):
-            return certificate, key
+    for path in (ca_key, f"{ca_key}.new", f"{ca_key}.old"):
+        with contextlib.suppress(OSError, TypeError, ValueError):
+            key = serialization.load_pem_private_key(read_file(path), None)
+            if _identifier(key) == _identifier(certificate):
+                return certificate, key
     raise InvalidValue(
-        f"{ca_key} does not exist, or does not belong to {ca_cert}. Restore the directory of the CA.", option="ca_key"
+        f"{ca_key} cannot be read, or does not belong to {ca_cert}. Restore the directory of the CA.", option="ca_key"
     )
 
 

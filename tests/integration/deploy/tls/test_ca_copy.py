@@ -47,6 +47,21 @@ def test_only_the_recipient_gets_the_key(directory):
     assert (directory / "b/pki/ca-key.pem").stat().st_mode & 0o777 == 0o600
 
 
+def test_copy_repairs_a_damaged_key(directory):
+    source, recipient = (_host(directory / name) for name in "ab")
+    _issue(directory / "a/pki/ca-key.pem", directory / "a/pki/ca.pem")
+    damaged = directory / "b/pki"
+    damaged.mkdir()
+    (damaged / "ca-key.pem").touch()
+    certificate = run_module("internal_tls_ca_copy", recipient)["certificate"]
+    content = run_module("internal_tls_ca_copy", {**source, "recipient": certificate})["content"]
+    run_module("internal_tls_ca_copy", {**recipient, "content": content})
+
+    files = {"path": "ca-without-chassis.pem", "ca_cert": "ca.pem", "ca_key": "ca-key.pem"}
+    paths = {option: str(damaged / name) for option, name in files.items()}
+    assert len(run_module("internal_tls_restricted_ca", paths)["authorities"]) == 1
+
+
 @pytest.mark.parametrize("key_type", ["ec -pkeyopt ec_paramgen_curve:P-256", "rsa:2048"])
 def test_copy_needs_no_sha1_and_copies_with_default_options_open(directory, key_type):
     def openssl(arguments, data=None):

@@ -207,7 +207,7 @@ def test_northbound_refuses_chassis(directory: Path, issuer: dict[str, str]) -> 
         ({"days": 10**9}, "common_name, organization or days is not valid"),
         ({"subject_alt_names": ["h1"]}, "subject_alt_names: 'h1' is not valid. Write DNS:NAME"),
         ({"subject_alt_names": ["IP:192.0.2.300"]}, "subject_alt_names: 'IP:192.0.2.300' is not valid"),
-        ({"ca_key": "/nowhere"}, "ca_key: /nowhere does not exist, or does not belong to"),
+        ({"ca_key": "/nowhere"}, "ca_key: /nowhere cannot be read, or does not belong to"),
         ({"ca_cert": "/nowhere"}, "The files of the CA cannot be read"),
     ],
 )
