@@ -411,10 +411,10 @@
       meaning: A database server does not respond to its leader, and is restarted.
     unknown_group:
       level: stop
-      meaning: An inventory group has almost the name of an OVN group. Only `deploy` stops, and only for a single typo.
+      meaning: An inventory group has almost the name of an OVN group. Only `deploy` and the roles stop, and only for a single typo.
     unknown_variable:
       level: stop
-      meaning: A variable has almost the name of an OVN variable. Only `deploy` stops, for a single typo on a host that lacks the correct variable.
+      meaning: A variable has almost the name of an OVN variable. Only `deploy` and the roles stop, for a single typo on a host that lacks the correct variable.
     vlan_used_by_host:
       level: inform
       meaning: The host's own VLAN device takes the packets of a VLAN.
@@ -662,6 +662,9 @@
     host_unreachable:
       level: error
       meaning: A host is unreachable.
+    ipsec_incomplete:
+      level: error
+      meaning: A chassis with IPsec does not encrypt its tunnels, or does not block clear text.
     no_active_daemon:
       level: error
       meaning: No instance of ovn-northd or ovn-ic is active.

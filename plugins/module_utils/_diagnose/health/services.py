@@ -14,6 +14,9 @@ from ..._base.errors import TaskError
 from ..._base.program.run import Run, run_checked
 
 _BACKUPS = "OVN_*Z.db.gz"
+# The ovn_ipsec role has the same unit and priority.
+_IPSEC_POLICY_ENABLED = Path("/etc/systemd/system/sysinit.target.wants/ovn-ipsec-policy.service")
+_LIST_IPSEC_POLICIES = ["ip", "xfrm", "policy", "list", "action", "block", "priority", "2000006081"]
 
 
 def recent_backups(directory: str, seconds: int) -> dict[str, Any]:
@@ -32,6 +35,16 @@ def _is_intact(backup: Path) -> bool:
     from ..._deploy.cluster.backup import verify_checksum
 
     return verify_checksum(str(backup)).damage is None
+
+
+def ipsec_policy(run: Run, is_wanted: bool) -> dict[str, Any]:
+    """Return whether the kernel blocks unencrypted tunnel packets; nothing for a chassis without IPsec.
+
+    :param is_wanted: the inventory's `ovn_ipsec`. A play can also have given the variable to the role.
+    """
+    if not is_wanted and not _IPSEC_POLICY_ENABLED.is_symlink():
+        return {}
+    return {"blocks": bool(run_checked(run, _LIST_IPSEC_POLICIES, TaskError))}
 
 
 def pacemaker(run: Run) -> dict[str, Any]:

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Check that no machine has more access to the databases than it needs."""
+"""Check that no machine has more access to the databases or the tunnels than it needs."""
 
 from __future__ import annotations
 
@@ -68,3 +68,26 @@ def check_chassis_certificates(report: HealthReport, site: CheckedSite) -> None:
             report.problem(
                 "chassis_has_full_access", About.CERTIFICATES, text, host, remedy=remedy, commands=[playbook("deploy")]
             )
+
+
+def check_tunnels_are_encrypted(report: HealthReport, site: CheckedSite) -> None:
+    """Report chassis with IPsec whose tunnels are not encrypted, or could fall back to clear text."""
+    for host, failure in site.ipsec_policies.failed.items():
+        report.unknown.append(f"the IPsec policies of {host} were not checked: {failure.message}")
+    for host, blocks in site.ipsec_policies.ok.items():
+        chassis = site.chassis.ok.get(host)
+        if chassis is None:
+            continue
+        is_unencrypted = chassis.has_tunnels and not chassis.encrypted
+        if is_unencrypted and blocks:
+            text = "the tunnels are down, because IPsec is off in the Northbound, and the chassis blocks clear text."
+        elif is_unencrypted:
+            text = "the tunnels carry clear text, although the chassis should use IPsec."
+        elif not blocks:
+            text = "the IPsec policies are missing, so the tunnels carry clear text whenever strongSwan is down."
+        else:
+            continue
+        remedy = "Deploy all chassis with ovn_ipsec: true, or turn encryption off with ovn_ipsec: false."
+        report.problem(
+            "ipsec_incomplete", About.TUNNELS, text, host, remedy=remedy, cause=True, commands=[playbook("deploy")]
+        )

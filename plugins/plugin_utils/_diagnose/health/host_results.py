@@ -147,6 +147,7 @@ class ChassisState(NamedTuple):
     # Tunnels
     tunnel_addresses: list[str]
     missing_addresses: Sequence[str]
+    has_tunnels: bool
     encrypted: bool
     bfd_peers: Sequence[str]
     bfd_down: Sequence[str]
@@ -176,6 +177,7 @@ class ChassisState(NamedTuple):
             offloads=result.get("offloads", False),
             tunnel_addresses=[encap["ip"] for encap in chassis["encaps"]],
             missing_addresses=chassis["missing_addresses"],
+            has_tunnels=bool(chassis["peers"]),
             encrypted=chassis["encrypted"],
             bfd_peers=chassis.get("bfd_peers", ()),
             bfd_down=chassis.get("bfd_down", ()),

@@ -16,6 +16,10 @@ from .report import About, HealthReport
 from .site import CheckedSite
 from .task_results import TaskFailure
 
+_INSTALL_LIBRARIES = (
+    "If another system has deployed the host, install the packages python3-openvswitch and python3-netaddr."
+)
+
 
 def report_failures(report: HealthReport, failures: Mapping[str, TaskFailure]) -> None:
     """Report the hosts on which a task has failed. Later tasks fail too, so only the first one of a host counts."""
@@ -29,10 +33,7 @@ def report_failures(report: HealthReport, failures: Mapping[str, TaskFailure]) -
 def _report_failed_host(report: HealthReport, host: str, failure: TaskFailure) -> None:
     problem = partial(report.problem, about=About.HOSTS, where=host, cause=True)
     if failure.lacks_library:
-        remedy = (
-            "If another system has deployed the host, install the packages python3-openvswitch and python3-netaddr. "
-            "Otherwise, deploy it."
-        )
+        remedy = f"{_INSTALL_LIBRARIES} Otherwise, deploy it."
         commands = [playbook("deploy", "--limit", host)]
         problem("host_lacks_library", text="it lacks the Python library ovs.", remedy=remedy, commands=commands)
     elif failure.is_disk_full:
@@ -44,8 +45,25 @@ def _report_failed_host(report: HealthReport, host: str, failure: TaskFailure) -
         problem("host_failed", text=f"the check failed: {failure.message or ''}")
 
 
+def _report_reinstalled_central_hosts(report: HealthReport, site: CheckedSite) -> None:
+    """Report that no central host has OVN, although chassis run workloads. A deployment would refuse this."""
+    central = site.inventory.central
+    without_ovn = {host for host, failure in site.hosts.failed.items() if failure.lacks_library}
+    if not without_ovn.issuperset(central):
+        return
+    if not any(chassis.attached for chassis in site.chassis.ok.values()):
+        return
+    report.failed_hosts.update(central)
+    text = "it lacks the Python library ovs, but the chassis have workloads."
+    remedy = f"{_INSTALL_LIBRARIES} If the host was reinstalled, restore the databases."
+    commands = [playbook("restore")]
+    for host in central:
+        report.problem("host_lacks_library", About.HOSTS, text, host, remedy=remedy, cause=True, commands=commands)
+
+
 def check_hosts_respond(report: HealthReport, site: CheckedSite) -> None:
     """Report the hosts that are unreachable, or not in this run."""
+    _report_reinstalled_central_hosts(report, site)
     report_failures(report, site.hosts.failed)
     report_failures(report, site.chassis.failed)
     report_failures(report, site.speakers.failed)

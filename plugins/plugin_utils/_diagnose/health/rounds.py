@@ -143,6 +143,7 @@ class HostRounds:
         if not self._is_in("ovn_chassis"):
             return {}
         wanted: Observations = {"controller": {}, "ipsec": {}}
+        wanted["ipsec_policy"] = {"is_wanted": is_true(self._settings.get("ovn_ipsec", False))}
         wanted["listening"] = {"number": self._number, "seconds": self._flow_seconds}
         if bgp_hosts([self._host], {self._host: self._settings}):
             wanted["bgp"] = {}

@@ -148,6 +148,10 @@ class CheckedSite:
         self.updates = self._results("updates", inventory.hosts, "versions", itemgetter("versions"))
         self.certificates = self._certificates()
         self.ipsec_certificates = self._results("ipsec", inventory.chassis, "days_left", CertificateState.parse)
+        # whether a chassis with IPsec blocks unencrypted tunnel packets
+        self.ipsec_policies: TaskResults[bool] = self._results(
+            "ipsec_policy", inventory.chassis, "blocks", itemgetter("blocks")
+        )
         self.chassis = self._results("controller", inventory.chassis, "chassis", ChassisState.parse)
         self.speakers = self._results("bgp", inventory.chassis, "sessions", SpeakerState.parse)
         self.kubernetes_controllers = self._kubernetes_services("ovn-kubernetes", inventory.central)
@@ -377,9 +381,11 @@ class CheckedSite:
 
     @cached_property
     def cut_off_hosts(self) -> set[str]:
-        """The chassis hosts whose underlay has no link, or not the tunnel address."""
+        """The chassis hosts whose underlay has no link or not the tunnel address, or that block their own tunnels."""
         hosts = set()
         for host, chassis in self.chassis.ok.items():
+            if self.ipsec_policies.ok.get(host) and not chassis.encrypted:
+                hosts.add(host)
             for fault in chassis.faults:
                 if fault.code in (Code.NO_LINK, Code.TUNNEL_ADDRESS) and not fault.network:
                     hosts.add(host)

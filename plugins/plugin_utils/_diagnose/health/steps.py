@@ -63,6 +63,7 @@ STEPS = (
     chassis.check_forwarded_ports,
     chassis.check_offload,
     # Tunnels
+    access.check_tunnels_are_encrypted,
     tunnels.check_packets_arrive,
     tunnels.check_loss,
     tunnels.check_large_packets,

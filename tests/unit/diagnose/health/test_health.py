@@ -607,6 +607,35 @@ def test_silent_tunnel_with_ipsec() -> None:
     )
 
 
+@pytest.mark.parametrize(
+    ("encrypted", "blocks", "problem"),
+    [
+        (True, True, ""),
+        (True, False, "h1, h2: the IPsec policies are missing"),
+        (False, True, "h1, h2: the tunnels are down, because IPsec is off in the Northbound"),
+        (False, False, "h1, h2: the tunnels carry clear text"),
+    ],
+)
+def test_ipsec_needs_encryption_and_policies(encrypted: bool, blocks: bool, problem: str) -> None:
+    hosts = site()
+    for host, other in (("h1", "h2"), ("h2", "h1")):
+        put(hosts, f"{host}.controller.chassis.encrypted", encrypted)
+        put(hosts, f"{host}.ipsec_policy", {"blocks": blocks})
+        if blocks and not encrypted:
+            put(hosts, f"{host}.arrived.silent", [other])
+    assert [line[: len(problem)] for line in problems(hosts)] == ([problem] if problem else [])
+
+
+@pytest.mark.parametrize(("attached", "playbook"), [(["web-1"], "restore"), ([], "deploy --limit c1")])
+def test_all_central_hosts_are_new(attached: list[str], playbook: str) -> None:
+    hosts = site()
+    for host in CENTRAL:
+        hosts[host] = {"daemons": {"msg": "Failed to import the required Python library (ovs)"}}
+    put(hosts, "h1.controller.attached", attached)
+    [problem] = problems(hosts)
+    assert f"Run ansible-playbook northbound.ovn.{playbook}" in problem
+
+
 def test_healthy_report_says_what_it_has_not_tested(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("ansible.context.CLIARGS", {"inventory": ["site.yml"]})
     hosts = site()
