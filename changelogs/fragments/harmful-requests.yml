@@ -14,7 +14,7 @@ breaking_changes:
     or accept ``port_on_other_chassis`` if the other host is down.
   - vif, container drivers - With the userspace datapath, a new device is refused if the host cannot add the ingress filter. Install ``tc`` and the kernel
     modules ``sch_ingress`` and ``cls_bpf``.
-  - deploy - A group or variable whose name is one typo away from an OVN name stops the run. Correct the name, or add ``unknown_group`` or ``unknown_variable``
+  - deploy, roles - A group or variable whose name is one typo away from an OVN name stops the run. Correct it, or add ``unknown_group`` or ``unknown_variable``
     to ``ovn_accept_warnings``.
 bugfixes:
   - ovn_controller role, chassis - A listed CMS option, bridge mapping or transport zone that another program had added first is now removed when you no longer

@@ -257,3 +257,15 @@ def test_chassis_of_databases_that_are_managed_elsewhere_needs_no_group(director
 def test_free_strategy_is_refused(directory):
     plays = {"free": play_of("ovn_databases", strategy="ansible.builtin.free")}
     assert "Set strategy: linear" in run_plays(directory, plays, hosts=["h1", "h2", "h3"])["free"]
+
+
+def test_typo_stops_a_role(directory):
+    plays = {
+        "typo": play_of("ovn_controller", vars={"ovn_ipsce": True}),
+        "accepted": play_of("ovn_controller", vars={"ovn_ipsce": True, "ovn_accept_warnings": ["unknown_variable"]}),
+        "own variable": play_of("ovn_controller", vars={"ovn_ipsec_wanted": True}),
+    }
+    outputs = run_plays(directory, plays)
+    assert [name for name, output in outputs.items() if FAILED in output] == ["typo"]
+    assert "did you mean ovn_ipsec?" in outputs["typo"]
+    assert "ovn_ipsec_wanted" not in outputs["own variable"]

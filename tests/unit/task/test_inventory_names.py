@@ -56,11 +56,12 @@ def test_groups_that_stop_no_run() -> None:
 
 
 def test_variables() -> None:
-    own = ["ovn_color", "ovn_site", "ovn_rack", "ovn_networks", "ovn_dns_servers", "ovn_vlan"]
-    found = inventory_names(SITE, [["ovn_controler_gateway", "ovn_adress", "ovn_address", *own]])
+    own = ["ovn_color", "ovn_site", "ovn_rack", "ovn_networks", "ovn_dns_servers", "ovn_vlan", "ovn_cost"]
+    found = inventory_names(SITE, [["ovn_controler_gateway", "ovn_ipsce", "ovn_adress", "ovn_address", *own]])
     assert [re.sub(": .*mean", " ->", warning.text) for warning in found["warnings"]] == [
         "Variable ovn_adress -> ovn_address?",
         "Variable ovn_controler_gateway -> ovn_controller_gateway?",
+        "Variable ovn_ipsce -> ovn_ipsec?",
     ]
 
 

@@ -19,6 +19,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._task.repository_va
 
 _COLLECTION = Path(__file__).resolve().parents[4]
 _ALIKE = 0.85  # of 1, as difflib compares
+_SHORTEST = 5  # letters of a name for which one other letter is a typo, and not another word
 _GROUP = re.compile(r"groups\['(ovn_\w+)'\]")
 _VARIABLE = re.compile(r"(?<![\w.])ovn_\w+")  # without the names of roles, which follow that of the collection
 _NEEDED = ("ovn_central", "ovn_chassis")
@@ -38,8 +39,11 @@ def known_variables() -> set[str]:
     return known
 
 
-def _nearest(name: str, known: Iterable[str]) -> str:
-    """Return the known name that the user probably meant."""
+def _nearest(name: str, known: Collection[str]) -> str:
+    """Return the known name that the user probably meant. For difflib, a typo in a short name is a large difference."""
+    for candidate in sorted(known):
+        if len(candidate) >= _SHORTEST and is_typo(name, candidate):
+            return candidate
     return "".join(difflib.get_close_matches(name, known, 1, _ALIKE))
 
 

@@ -76,6 +76,8 @@ def role_checks(play: Play, role: str, complaints: str = "", group: str = "") ->
         refusals += _missing_central(role, needs, play)
         refusals += misplaced_host_names(role, play, settings)
         warnings += lone_overrides(role, play, settings)
+    if "__ovn_in_playbook" not in play.settings:  # a playbook has checked the whole inventory
+        warnings += _misspelled_names(play)
     if needs.groups and not play.is_in(*needs.groups):
         if needs.refuses_others:
             refusals.append(f"{play.host} is not in the {needs.groups[0]} group. {how_to_join(play, needs.groups[0])}")
@@ -97,6 +99,17 @@ def _readable_settings(play: Play) -> Mapping[str, Any]:
             return ""
 
     return TaskSettings({name: name for name in play.settings}, read)
+
+
+def _misspelled_names(play: Play) -> list[Diagnostic]:
+    """Return the typos that stop `deploy`. Names that only resemble ours belong to the user's other roles."""
+    from .inventory import inventory_names
+
+    scopes = []
+    for variables in (play.inventory, play.settings):
+        scopes.append([name for name in variables if name.startswith("ovn_")])
+    warnings = inventory_names(play.groups, scopes, applies_settings=True)["warnings"]
+    return [warning for warning in warnings if not warning.existing]
 
 
 def _wrong_strategy(role: str, needs: RoleNeeds, play: Play) -> Iterator[str]:
