@@ -105,7 +105,7 @@
             tasks_from: preflight
           vars:
             __ovn_controller_compared_roles: [ovn_firewall, ovn_pki, ovn_controller]
-            __ovn_controller_host_certificate: "{{ __ovn_pki_wanted if ovn_tls | default(true) | bool and not __ovn_pki_departs else omit }}"
+            __ovn_controller_host_certificate: "{{ __ovn_pki_wanted if ovn_tls | default(true) | bool and not __ovn_names_departs else omit }}"
       rescue: &leave_out
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml

@@ -62,6 +62,9 @@
 - name: Connect relays and chassis to the recreated Southbound
   ansible.builtin.import_playbook: plays/reconnect.yml
 
+- name: Lock out lost hosts
+  ansible.builtin.import_playbook: plays/lock_out_lost.yml
+
 - name: Report the result
   hosts: "{{ __ovn_staying + __ovn_southbound_clients }}"
   strategy: ansible.builtin.linear
@@ -70,5 +73,5 @@
   tasks:
     - name: Show the answer
       northbound.ovn.internal_answer:
-        lines: "{{ __ovn_run | northbound.ovn.internal_plan('recovery_answer', __ovn_plan | default({}), __ovn_staying, __ovn_lost) }}"
+        lines: "{{ __ovn_run | northbound.ovn.internal_plan('recovery_answer', __ovn_plan | default({}), __ovn_staying, __ovn_lost, __ovn_lock_outs) }}"
       run_once: true

@@ -128,6 +128,9 @@
 - name: Connect relays and chassis to the recreated Southbound
   ansible.builtin.import_playbook: plays/reconnect.yml
 
+- name: Lock out lost hosts
+  ansible.builtin.import_playbook: plays/lock_out_lost.yml
+
 - name: Report the result
   hosts: "{{ __ovn_staying + __ovn_southbound_clients }}"
   strategy: ansible.builtin.linear
@@ -138,7 +141,7 @@
       northbound.ovn.internal_answer:
         lines: >-
           {{ __ovn_run
-             | northbound.ovn.internal_plan('restore_answer', __ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost,
+             | northbound.ovn.internal_plan('restore_answer', __ovn_plan | default({}), __ovn_saved | default({}), __ovn_staying, __ovn_lost, __ovn_lock_outs,
                needs_deploy=__ovn_all_new or __ovn_has_new_ca) }}
       run_once: true
       vars:

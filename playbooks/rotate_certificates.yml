@@ -184,6 +184,7 @@
         - name: Replace the certificate, and restart the daemons for IPsec
           ansible.builtin.include_role:
             name: northbound.ovn.ovn_ipsec
+          vars: {__ovn_ipsec_ends_associations: true}
           when: ovn_ipsec | default(0) | bool
       rescue:
         - name: End with the reason

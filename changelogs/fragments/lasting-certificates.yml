@@ -2,7 +2,7 @@
 breaking_changes:
   - >-
     ovn_pki - certificates last ten years by default, and the CA twenty. The next run replaces each certificate whose lifetime differs from ``ovn_pki_days``,
-    and extends the CA with the same key. No OVN daemon restarts, but IPsec tunnels stop for a few seconds. Restart programs that read their certificate only at
+    and extends the CA with the same key. No daemon restarts. Restart programs that read their certificate only at
     startup, such as Incus. To keep the previous lifetimes, set ``ovn_pki_days`` to 365 and ``ovn_pki_ca_days`` to 3650.
   - tls_certificate - ``days`` defaults to 3650. Set it to 365 to keep the previous lifetime.
   - >-
@@ -14,7 +14,10 @@ breaking_changes:
   - >-
     ovn_pki - refuse a new host that is in no OVN group, which would get full access. Add such a host to ``ovn_clients``. Existing certificates keep their
     access.
+  - >-
+    restore, recover_quorum - lock out the certificates of the lost hosts in ``ovn_host``. Reinstall such a host, and run ``deploy`` to add it again.
 minor_changes:
+  - ovn_ipsec - activate a new certificate without interrupting the tunnels.
   - ovn_pki - renew a certificate in the last third of its lifetime. ``deploy`` and the role no longer print the expiration date.
   - tls_info - add the ``lifetime`` option, and return the ``key_id`` of each CA.
 bugfixes:

@@ -161,6 +161,7 @@ def test_only_central_host_is_reinstalled(site):
     site.playbook("backup")
     site.reinstall("c1")
 
+    assert "northbound.ovn.restore" in site.playbook("health", status=2)
     answer = site.playbook("deploy", status=2)
     assert "The workloads on h1, h2 would lose their network." in answer
     assert "northbound.ovn.restore" in answer
@@ -229,6 +230,32 @@ def test_first_central_host_is_lost_with_copies(site):
     assert answer.count("Run  ") == 1
     site.follow(answer)
     assert site.shell("c1", "cat /etc/ovn/pki/ca.pem") == ca
+    site.wait_until_healthy()
+
+
+def test_lost_members_return_with_their_old_files(site):
+    def accepts(client, server):
+        """Return whether a host completes a connection to the Southbound of another one."""
+        files = "-p /etc/ovn/tls/key.pem -c /etc/ovn/tls/cert.pem -C /etc/ovn/tls/ca.pem"
+        return site.works(client, f"ovsdb-client -t 60 {files} list-dbs ssl:{site.net}.0.1{server[1]}:6642")
+
+    assert accepts("h1", "c2")
+    assert accepts("c2", "c1")
+    site.power_off("c2", "c3")
+    eventually(lambda: site.works("c1", PROOFS["database"]), False)
+    answer = site.playbook("recover_quorum -e ovn_host=c2,c3")
+    assert "reject the previous certificates of c2, c3" in answer
+
+    site.power_on("c2", "c3")
+    eventually(lambda: accepts("c3", "c2"))
+    assert accepts("h1", "c1")
+    assert not accepts("h1", "c2")
+    assert not accepts("c2", "c1")
+    assert has_traffic(site)
+
+    site.reinstall("c2", "c3")
+    site.playbook("deploy")
+    assert accepts("h1", "c2")
     site.wait_until_healthy()
 
 

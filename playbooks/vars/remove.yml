@@ -88,6 +88,7 @@ __ovn_directories:
   - /etc/needrestart/conf.d
   - /etc/needrestart
   - /etc/systemd/system/nftables.service.d
+  - /etc/systemd/system/openvswitch-ipsec.service.d
   - /etc/systemd/system/ovn-*.service.d
   - /etc/systemd/system/pvenetcommit.service.d
   - /etc/ipsec.d/ovn

@@ -82,6 +82,13 @@
       - lab_state.address == '1'
     fail_msg: "{{ lab_state | to_nice_json }}"
 
+- name: Check that the packages of h2 can be updated again
+  ansible.builtin.command: apt-mark showhold
+  register: lab_held
+  changed_when: false # it only reads
+  failed_when: lab_held.stdout != ''
+  delegate_to: h2
+
 # The real run starts a stopped ovn-controller and stops it again. Check mode cannot predict the stop.
 - name: Check that check mode predicted the changes
   ansible.builtin.assert:

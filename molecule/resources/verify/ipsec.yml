@@ -4,6 +4,9 @@
   ansible.builtin.include_tasks: ../tasks/underlay.yml
   vars: {lab_encrypted: true}
 
+- name: Check that a new certificate interrupts no tunnel
+  ansible.builtin.include_tasks: ../tasks/ipsec_renewal.yml
+
 # Open vSwitch sends BFD packets through the tunnels as soon as it starts.
 - name: Give the router a second gateway chassis
   northbound.ovn.logical_router_port:
@@ -19,6 +22,10 @@
   ansible.builtin.command: ip xfrm policy flush
   changed_when: true
   delegate_to: h2
+
+- name: Check that health reports the missing policies
+  ansible.builtin.include_tasks: ../tasks/playbook.yml
+  vars: {run: {playbook: health, options: [-eovn_health_timeout=10m], refuses: "h2: the IPsec policies are missing"}}
 
 - name: Count the pings that web-1 has received
   ansible.builtin.command: &echoes ip netns exec web-1 nstat --ignore --noupdate --zeros IcmpInEchos

@@ -69,3 +69,9 @@
   northbound.ovn.internal_installation:
     list: "{{ __ovn_controller_list }}"
     state: absent
+
+- name: Lift the hold on the packages
+  ansible.builtin.include_role:
+    name: northbound.ovn.ovn_packages
+  vars: {__ovn_packages_names: []}
+  when: __ovn_names_departs and __ovn_controller_manages_packages

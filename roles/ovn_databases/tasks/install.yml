@@ -8,6 +8,7 @@
   vars:
     ovn_pki_ca_cert: "{{ ovn_databases_ca_cert }}"
     ovn_pki_certificate: "{{ ovn_databases_certificate }}"
+    ovn_pki_private_key: "{{ ovn_databases_private_key }}"
   when: ovn_databases_tls | bool
 
 # Our unit does not start without the file of the listeners. Until configure.yml changes them, clients connect as before.

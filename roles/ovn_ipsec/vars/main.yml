@@ -10,12 +10,14 @@ __ovn_ipsec_list:
       services:
         - {name: strongswan-starter, running: false, enabled: false}
 
-    # strongSwan reads the certificate only when it starts. During a restart, the tunnels exchange no packets for some seconds.
+    # A reload activates a new certificate, and keeps the security associations. During a restart, the tunnels exchange no packets for some seconds.
     - name: monitor
       packages: [openvswitch-ipsec]
+      files:
+        - {path: /etc/systemd/system/openvswitch-ipsec.service.d/northbound.conf, src: openvswitch-ipsec.conf, restart: false}
       watches: ["{{ __ovn_ipsec_files.certificate }}", "{{ __ovn_ipsec_files.ca_cert }}"]
       services:
-        - {name: openvswitch-ipsec}
+        - {name: openvswitch-ipsec, on_change: "{{ 'restart' if __ovn_ipsec_ends_associations | default(false) else 'reload' }}"}
 
 # A list of its own, because a chassis needs the policy before it has tunnels, and loses it with ovn_ipsec: false.
 __ovn_ipsec_policy_list:

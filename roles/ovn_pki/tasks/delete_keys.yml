@@ -11,7 +11,7 @@
     state: absent
   loop: "{{ __ovn_pki_ca_files }}"
   when:
-    - __ovn_pki_leaves_central
+    - __ovn_names_leaves_central
     - __ovn_pki_signer not in __ovn_pki_departing_members
 
 - name: Delete the host's keys and certificates
@@ -19,9 +19,9 @@
     path: "{{ item }}"
     state: absent
   loop: "{{ __ovn_pki_own_files }}"
-  when: __ovn_pki_kept_groups | length == 0
+  when: __ovn_names_kept_groups | length == 0
 
 - name: Issue a certificate for the host's other groups
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/main.yml"
   vars: {__ovn_pki_checked: false, __ovn_pki_extends_ca: false}
-  when: __ovn_pki_kept_groups | length > 0
+  when: __ovn_names_kept_groups | length > 0

@@ -1,7 +1,7 @@
 ---
 # For a reachable host that has stopped being a chassis or a member. __ovn_pki_was_in_use tells whether it was one until this run.
 - name: Revoke the access of a removed host
-  when: __ovn_pki_kept_groups | length == 0 or __ovn_pki_leaves_central
+  when: __ovn_names_kept_groups | length == 0 or __ovn_names_leaves_central
   block:
     # The keys are deleted last, so a key also shows that an interrupted run must continue.
     - name: Find the keys of the host
@@ -13,7 +13,7 @@
     - name: Lock out the certificates of the host
       ansible.builtin.include_tasks: "{{ role_path }}/tasks/lock_out.yml"
       vars:
-        __ovn_pki_has_unused_key: "{{ __ovn_pki_key.stat.exists and __ovn_pki_kept_groups | length == 0 }}"
+        __ovn_pki_has_unused_key: "{{ __ovn_pki_key.stat.exists and __ovn_names_kept_groups | length == 0 }}"
         __ovn_pki_removed_hosts: ["{{ inventory_hostname }}"]
         __ovn_pki_removed_names: "{{ [ovn_pki_common_name, ovn_controller_system_id | default(ovn_pki_common_name)] | map('string') }}"
         __ovn_pki_removed_in_use: "{{ [inventory_hostname] if __ovn_pki_was_in_use | bool or __ovn_pki_has_unused_key else [] }}"

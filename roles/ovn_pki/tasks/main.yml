@@ -15,7 +15,7 @@
   when:
     - ovn_pki_mode == 'authority'
     - __ovn_pki_found.problems | length > 0
-    - not __ovn_pki_departs
+    - not __ovn_names_departs
   tags: [ovn_pki_configure]
 
 - name: Copy the CA to the central hosts
@@ -32,5 +32,5 @@
 
 - name: Verify the certificate
   ansible.builtin.import_tasks: verify.yml
-  when: not __ovn_pki_departs
+  when: not __ovn_names_departs
   tags: [ovn_pki_verify]

@@ -25,7 +25,7 @@
   when:
     - ovn_pki_mode == 'authority'
     - ovn_pki_northbound | bool
-    - group_names | intersect(__ovn_pki_groups) | length == 0
+    - group_names | intersect(__ovn_names_groups) | length == 0
 
 - name: Check that a certificate can be issued
   ansible.builtin.include_tasks: can_issue.yml

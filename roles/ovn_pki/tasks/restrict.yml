@@ -23,8 +23,8 @@
     mode: "0644"
   register: __ovn_pki_closed
   failed_when: __ovn_pki_closed is failed and not ansible_check_mode # check mode has created no directory
-  when: __ovn_pki_restricted | length > 0 and not __ovn_pki_departs
+  when: __ovn_pki_restricted | length > 0 and not __ovn_names_departs
 
 - name: Handle a provided, missing or unreachable CA
   ansible.builtin.include_tasks: restrict_without_ca.yml
-  when: __ovn_pki_restricted | length == 0 and not __ovn_pki_departs
+  when: __ovn_pki_restricted | length == 0 and not __ovn_names_departs

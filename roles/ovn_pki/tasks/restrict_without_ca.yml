@@ -6,12 +6,11 @@
   when: __ovn_pki_authority is failed
 
 - name: Check whether this host has the restricted certificate of a CA in another location
-  ansible.builtin.command:
-    argv: [openssl, verify, -no_check_time, -trusted, "{{ __ovn_names_closed_ca_cert }}", "{{ ovn_pki_certificate }}"]
+  northbound.ovn.tls_info:
+    private_key: "{{ ovn_pki_private_key }}"
+    certificate: "{{ ovn_pki_certificate }}"
+    ca_cert: "{{ __ovn_names_closed_ca_cert }}"
   register: __ovn_pki_elsewhere
-  changed_when: false # it only reads
-  failed_when: false # the next task handles a missing or different certificate
-  check_mode: false
   when: ovn_pki_mode == 'authority' and __ovn_pki_authority.certificates is defined
 
 - name: Trust a provided or different CA without restriction
@@ -20,7 +19,7 @@
     dest: "{{ __ovn_names_closed_ca_cert }}"
     state: link
     force: true
-  when: ovn_pki_mode == 'provided' or __ovn_pki_elsewhere.rc | default(0) != 0
+  when: ovn_pki_mode == 'provided' or (__ovn_pki_elsewhere is not skipped and not __ovn_pki_elsewhere.authority)
 
 - name: Check whether this host already has a restricted certificate
   ansible.builtin.stat:

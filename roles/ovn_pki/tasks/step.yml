@@ -37,4 +37,4 @@
     that: __ovn_pki_found.problems | length == 0
     fail_msg: "{{ __ovn_pki_found.problems | join('\n') }} The previous files have .old at the end of their names."
     quiet: true
-  when: not __ovn_pki_departs
+  when: not __ovn_names_departs

@@ -38,17 +38,8 @@ __ovn_pki_settings:
   days: "{{ ovn_pki_days }}"
   renew_days: "{{ ovn_pki_renew_days }}"
 
-# The groups for which this host needs a certificate. A host departs if the run takes it out of its last group.
-__ovn_pki_groups: [ovn_central, ovn_chassis, ovn_sb_relay, ovn_interconnect, ovn_vtep, ovn_clients]
-__ovn_pki_leaves_central: "{{ 'ovn_central' in group_names and ovn_databases_state | default('present') == 'absent' }}"
-__ovn_pki_leaves_chassis: "{{ 'ovn_chassis' in group_names and ovn_controller_state | default('present') == 'absent' }}"
-__ovn_pki_kept_groups: >-
-  {{ __ovn_pki_groups | select('in', group_names)
-     | difference((['ovn_central'] if __ovn_pki_leaves_central else []) + (['ovn_chassis'] if __ovn_pki_leaves_chassis else [])) }}
-__ovn_pki_departs: "{{ (__ovn_pki_leaves_central or __ovn_pki_leaves_chassis) and __ovn_pki_kept_groups | length == 0 }}"
-
 # Whether the host has databases, has daemons that connect to the Southbound, and has no server.
-__ovn_pki_is_member: "{{ ('ovn_central' in group_names and not __ovn_pki_leaves_central) or 'ovn_interconnect' in group_names }}"
+__ovn_pki_is_member: "{{ ('ovn_central' in group_names and not __ovn_names_leaves_central) or 'ovn_interconnect' in group_names }}"
 __ovn_pki_uses_southbound: "{{ ['ovn_chassis', 'ovn_sb_relay', 'ovn_vtep'] | select('in', group_names) is any }}"
 __ovn_pki_has_no_server: >-
   {{ ('ovn_chassis' in group_names or 'ovn_clients' in group_names) and not __ovn_pki_is_member and 'ovn_sb_relay' not in group_names }}
@@ -61,11 +52,10 @@ __ovn_pki_certificate_settings:
   certificate: "{{ ovn_pki_certificate }}"
   ca_cert: "{{ ovn_pki_ca_cert }}"
   common_name: "{{ ovn_pki_common_name }}"
-  organization: "{{ __ovn_pki_organization }}"
   subject_alt_names: "{{ ovn_pki_subject_alt_names if ovn_pki_mode == 'authority' else [] }}" # a provided certificate may have any
   usages: "{{ ovn_pki_usages }}"
   northbound: "{{ ovn_pki_northbound | bool }}"
-  leaves_central: "{{ __ovn_pki_leaves_central }}"
+  leaves_central: "{{ __ovn_names_leaves_central }}"
   days: "{{ ovn_pki_days | int }}"
   renew_days: "{{ ovn_pki_renew_days | int }}"
   user: "{{ __ovn_names_own.user | default('root') }}" # a client with ovn_pki_group can have any distribution
@@ -92,15 +82,15 @@ __ovn_pki_without_ca: |-
   If you have a copy of {{ ovn_pki_ca_directory }}, put it there, or on another host that you name in ovn_pki_ca_host.
   If a central host that has the CA is down, start it.
   If the CA is lost, move all certificates aside, so that the next run creates a new CA. Workloads keep running:
-    {{ __ovn_pki_groups | select('in', groups) | join(':')
+    {{ __ovn_names_groups | select('in', groups) | join(':')
        | northbound.ovn.internal_plan('ad_hoc_command', 'mv {0} {0}.lost removes={0}'.format(ovn_pki_certificate)) }}
   Then, if the databases are lost too, run northbound.ovn.restore, which recreates them from a backup. Otherwise, run this playbook again for all hosts.
 
 # Suffix of the CA files: empty for the current CA, .new for the next one.
 __ovn_pki_next: ""
 
-# The certificate that the host should trust, followed by that of the next CA if there is one. strongSwan reads it only when it starts, and has no tunnel to
-# a removed host, so its certificate does not change with each removal.
+# The certificate that the host should trust, followed by that of the next CA if there is one. strongSwan has no tunnel to a removed host, so its
+# certificate does not change with each removal.
 __ovn_pki_authorities: "{{ __ovn_pki_authority.authorities | default([]) | map(attribute='certificate' if __ovn_pki_organization else 'trusted') }}"
 __ovn_pki_restricted: "{{ __ovn_pki_authority.certificates | default('') }}"
 

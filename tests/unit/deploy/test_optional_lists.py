@@ -92,14 +92,15 @@ def test_ovn_ic_gets_the_cluster_id_first(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("is_new", [True, False])
 @pytest.mark.nightly
-def test_ipsec_restarts_for_a_new_certificate(is_new: bool, tmp_path: Path) -> None:
+def test_ipsec_reloads_for_a_new_certificate(is_new: bool, tmp_path: Path) -> None:
     certificate = tmp_path / "cert.pem"
     certificate.touch()
     if not is_new:
         os.utime(certificate, (0, 0))
-    services = predict(tmp_path, "ovn_ipsec", {"__ovn_ipsec_files": {"certificate": str(certificate)}})["services"]
+    files = {"certificate": str(certificate), "ca_cert": str(certificate)}
+    services = predict(tmp_path, "ovn_ipsec", {"__ovn_ipsec_files": files})["services"]
     assert services["strongswan-starter"] == ["stop", "disable"]
-    assert (services.get("openvswitch-ipsec") == ["restart"]) == is_new
+    assert (services.get("openvswitch-ipsec") == ["reload"]) == is_new
 
 
 def test_bird_reloads_and_loses_the_passwords_of_earlier_releases(tmp_path: Path) -> None:

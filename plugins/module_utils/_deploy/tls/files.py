@@ -141,13 +141,13 @@ def inspect(
     :param lifetime: the number of days for which the certificate must have been issued.
     """
     _check_files(files)
-    if files.problems:
+    if not all(map(os.path.isfile, files.by_label().values())):
         return
     leaf = read_certificate(run, files, "certificate", files.certificate, "".join(certificates(files.certificate)[:1]))
     signers = [
         read_certificate(run, files, "CA certificate", files.ca_cert, pem) for pem in certificates(files.ca_cert)
     ]
-    if files.problems:
+    if not leaf or not all(signers):
         return
     for name in ("common_name", "subject_alt_names", "not_after", "days_old", "days_left"):
         setattr(files, name, leaf[name])

@@ -27,8 +27,7 @@ def pki_requirements(settings: Mapping[str, Any]) -> dict[str, Any]:
     if settings["authorities"]:
         options["authority"] = settings["authorities"][0]
         options["lifetime"] = int(settings["days"])
-    # A certificate for IPsec is not replaced because it opens the Northbound: the tunnels would be interrupted.
     # A departing member needs its certificate until it has left the clusters.
-    if not settings["organization"] and not settings["leaves_central"]:
+    if not settings["leaves_central"]:
         options["northbound"] = settings["northbound"]
     return options

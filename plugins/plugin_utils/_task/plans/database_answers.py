@@ -60,11 +60,18 @@ def _backup_line(host: str, backup: Result, check: bool) -> str:
 
 
 def restore_answer(
-    run: Result, plan: Result, saved: Result, central: Sequence[str], lost: Sequence[str], needs_deploy: bool = False
+    run: Result,
+    plan: Result,
+    saved: Result,
+    central: Sequence[str],
+    lost: Sequence[str],
+    lock_outs: Sequence[str] = (),
+    needs_deploy: bool = False,
 ) -> list[str]:
     """Name the backup from which each database was restored.
 
     :param saved: the result of the backup of the Northbound before a rollback.
+    :param lock_outs: the lines of `lock_out_report`.
     :param needs_deploy: whether all central hosts were new, or the CA is.
     """
     operation = OperationRun(**run)
@@ -87,7 +94,7 @@ def restore_answer(
     lines += [*plan["notes"], *previous]
     if needs_deploy:
         lines += ["Complete the deployment of the reinstalled site:", f"  Run  {playbook_command('deploy')}"]
-    return [*lines, *_after_recreation(operation, lost)]
+    return [*lines, *_after_recreation(operation, lost, lock_outs)]
 
 
 def _restored_line(database: str, source: Result) -> str:
@@ -96,7 +103,9 @@ def _restored_line(database: str, source: Result) -> str:
     return f"{database} is restored from {source['host']}:{source['contents']}"
 
 
-def recovery_answer(run: Result, plan: Result, central: Sequence[str], lost: Sequence[str]) -> list[str]:
+def recovery_answer(
+    run: Result, plan: Result, central: Sequence[str], lost: Sequence[str], lock_outs: Sequence[str] = ()
+) -> list[str]:
     """Name the member from which each cluster was recreated."""
     operation = OperationRun(**run)
     if set(operation.failed).intersection(central):
@@ -107,13 +116,13 @@ def recovery_answer(run: Result, plan: Result, central: Sequence[str], lost: Seq
         lines.append(f"The cluster of {database} {verb} recreated from the data of {source['host']}.")
     if not lines:
         lines = ["No database file needs to be replaced.", *plan["notes"]]
-    return [*lines, *_after_recreation(operation, lost)]
+    return [*lines, *_after_recreation(operation, lost, lock_outs)]
 
 
-def _after_recreation(operation: OperationRun, lost: Sequence[str]) -> list[str]:
+def _after_recreation(operation: OperationRun, lost: Sequence[str], lock_outs: Sequence[str]) -> list[str]:
     lines = []
     if lost and not operation.check:
-        lines.append(f"Never start {listed(lost)} again with the old database files.")
+        lines += [*lock_outs, f"Never start {listed(lost)} again with the old database files."]
     if operation.failed:
         return [*lines, *operation.incomplete("The reconnection of relays and chassis")]
     return [*lines, *operation.closing()]
