@@ -5,7 +5,7 @@
   ansible.builtin.command: ip netns exec web-1 ping -n -c 1 -W 1 10.1.0.12
   register: lab_ping
   until: lab_ping is succeeded
-  retries: 60
+  retries: 120 # strongSwan repeats an aborted negotiation only after 165 seconds
   delay: 1
   changed_when: false # a ping changes nothing
   delegate_to: h1

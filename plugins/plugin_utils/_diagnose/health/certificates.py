@@ -91,11 +91,15 @@ def _report_wrong_certificate(
     )
 
 
+def _expiry(days_left: int) -> str:
+    return f"expires in {days_left} days" if days_left >= 0 else "has expired"
+
+
 def _check_expiry(report: HealthReport, site: CheckedSite, host: str, days_left: int, purpose: _Purpose) -> None:
     severity = site.thresholds.certificate_days.severity(days_left)
     if not severity:
         return
-    text = f"the {purpose.title} expires in {days_left} days."
+    text = f"the {purpose.title} {_expiry(days_left)}."
     remedy = _RENEW if site.inventory.has_own_ca(host) else purpose.if_provided
     report.add(
         severity, "certificate_expires", About.CERTIFICATES, text, host, remedy=remedy.text, commands=remedy.commands
@@ -107,7 +111,7 @@ def _check_ca_expiry(report: HealthReport, site: CheckedSite, host: str, certifi
     for signer in certificate.signers:
         severity = site.thresholds.authority_days.severity(signer.days_left)
         if severity:
-            text = f"The CA '{signer.common_name}' expires in {signer.days_left} days, and with it all certificates."
+            text = f"The CA '{signer.common_name}' {_expiry(signer.days_left)}, and with it all certificates."
             report.add(severity, "ca_expires", About.CERTIFICATES, text, remedy=remedy.text, commands=remedy.commands)
 
 

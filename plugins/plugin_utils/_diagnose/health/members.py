@@ -205,6 +205,9 @@ def _describe_missing_members(site: CheckedSite, database: DatabaseServers, with
     without_file = [host for host, fault in database.faults.items() if fault.has_lost_file]
     unchecked = database.unchecked
     recover = "northbound.ovn.recover_quorum"
+    if all(database.faults.get(host) is ServerFault.MISSING for host in database.hosts):
+        sentences.append("No member has its file. Run northbound.ovn.restore.")
+        return " ".join(sentences)
     if database.size - len(without_file) < needed and not unchecked:
         sentences.append(f"The files on {', '.join(without_file)} are damaged or missing.")
         if site.hosts_stopped_by_full_disk.intersection(faults):

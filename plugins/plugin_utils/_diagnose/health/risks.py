@@ -42,7 +42,7 @@ _CONSEQUENCES = {
     Loss.CHASSIS: "leaves {subjects} without a Southbound server. Check ovn_sb_remotes, and run deploy.",
     Loss.RELAY: "leaves no Southbound relay.",
     Loss.GATEWAY: "stops {subjects}. A router needs two gateway chassis, and BFD to a third chassis.",
-    Loss.CA: "loses the CA, unless you have saved it. By default, deploy copies it to every central host.",
+    Loss.CA: "loses the CA, unless you have saved /etc/ovn/pki. By default, every central host has a copy.",
     Loss.BACKUP: "loses the recent backups, unless you have saved them, as with backup -e ovn_backup_fetch=DIR.",
 }
 

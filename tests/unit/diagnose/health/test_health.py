@@ -824,6 +824,16 @@ def test_lost_member_is_one_problem() -> None:
     assert [text[:18] for text in problems(hosts)] == ["c2: a disk is full"]
 
 
+def test_no_member_has_a_file() -> None:
+    hosts = site()
+    for host in CENTRAL:
+        for result in hosts[host]["databases"]["results"]:
+            result.update(cluster={"running": False, "status": None}, file="missing")
+    (text,) = problems(hosts)
+    assert "northbound.ovn.restore" in text
+    assert "recover_quorum" not in text
+
+
 @pytest.mark.parametrize(
     ("file", "remedy"),
     [("ok", "systemctl start ovn-ovsdb-server-nb ovn-ovsdb-server-sb"), ("damaged", "are damaged or missing")],
