@@ -12,6 +12,8 @@ breaking_changes:
     remove_chassis, remove_member, replace_member, ovn_controller, ovn_databases - removing a host locks out its certificates, and deletes its keys and its copy
     of the CA. Run ``ovn_pki`` or ``deploy`` to add the host again. If another program on the host uses the certificate, add the host to ``ovn_clients`` first.
   - >-
+    remove_member - close the database ports to the removed hosts. If such a host stays a client, add it to ``ovn_clients`` first.
+  - >-
     ovn_pki - refuse a new host that is in no OVN group, which would get full access. Add such a host to ``ovn_clients``. Existing certificates keep their
     access.
   - >-

@@ -172,6 +172,31 @@
     ovn_deploy_central: ovn_central{{ ':!ovn_central' if ansible_check_mode and __ovn_plan.again else __ovn_not_unreachable }}
     __ovn_plan: "{{ hostvars[groups['ovn_central'] | first].__ovn_steps }}"
 
+# Only now, because the servers must see the ovn-northd of a departing host disconnect.
+- name: Close the database ports to removed members
+  hosts: ovn_central{{ __ovn_not_unreachable }}
+  strategy: ansible.builtin.linear
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [../vars/hosts.yml, ../vars/together.yml]
+  tasks:
+    - name: Close the database ports to removed members
+      when: __ovn_no_host_has_failed and __ovn_steps.going | length > 0 and not ansible_check_mode
+      block:
+        - name: Filter the database ports
+          ansible.builtin.include_role:
+            name: northbound.ovn.ovn_firewall
+            tasks_from: guard
+          vars:
+            __ovn_firewall_groups: "{{ groups | combine({'ovn_central': groups['ovn_central'] | reject('in', __ovn_steps.going) | list}) }}"
+          when: inventory_hostname not in __ovn_steps.going
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: ../tasks/stopped.yml
+          vars:
+            __ovn_state: The departing members are removed, but may still reach the database ports.
+
 - name: Report the result
   hosts: ovn_central:ovn_chassis{{ __ovn_others }}
   strategy: ansible.builtin.linear

@@ -28,6 +28,15 @@
   ansible.builtin.include_tasks: access.yml
   vars: {access: {name: c3, hosts: [c1, c2], ports: *ports, accepted: false}}
 
+- name: Check that the port filter no longer admits c3
+  ansible.builtin.wait_for:
+    host: "{{ hostvars.c1.ovn_address }}"
+    port: "{{ item }}"
+    state: stopped
+    timeout: 1
+  loop: [6641, 16642, 6643, 6644]
+  delegate_to: c3
+
 - name: Add c3 again
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
   vars: {run: {playbook: add_member, options: [-eovn_host=c3], changes: true}}

@@ -13,7 +13,8 @@ __ovn_firewall_list:
         - {name: northbound-ovn-guard.service, running: null} # loads the rules when the host starts
 
 # The hosts with databases, and whether this host guards their ports.
-__ovn_firewall_servers: "{{ groups['ovn_central'] | default([]) + groups['ovn_interconnect'] | default([]) }}"
+__ovn_firewall_groups: "{{ groups }}" # remove_member omits the departing hosts
+__ovn_firewall_servers: "{{ __ovn_firewall_groups['ovn_central'] | default([]) + groups['ovn_interconnect'] | default([]) }}"
 __ovn_firewall_first_server: "{{ ansible_play_batch | select('in', __ovn_firewall_servers) | first }}"
 __ovn_firewall_refuses: "{{ inventory_hostname in __ovn_firewall_servers and ovn_firewall_refuse != 'nobody' }}"
 
@@ -63,7 +64,7 @@ __ovn_firewall_speaks_bgp: "{{ ovn_bgp_as | default(0) is truthy and (ovn_bgp_ev
 # Who may reach the databases. This reads the addresses of all hosts, so tasks store it in __ovn_firewall_access.
 __ovn_firewall_current_access: >-
   {{ __ovn_firewall_ports
-     | northbound.ovn.internal_plan('guarded_ports', groups, hostvars, __ovn_firewall_sources, unlisted=ovn_firewall_refuse == 'unlisted') }}
+     | northbound.ovn.internal_plan('guarded_ports', __ovn_firewall_groups, hostvars, __ovn_firewall_sources, unlisted=ovn_firewall_refuse == 'unlisted') }}
 __ovn_firewall_free_access: {refused: [], unknown: []}
 
 # The guarded ports of this host.
