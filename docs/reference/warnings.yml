@@ -665,6 +665,9 @@
     ipsec_incomplete:
       level: error
       meaning: A chassis with IPsec does not encrypt its tunnels, or does not block clear text.
+    lock_out_missed:
+      level: error
+      meaning: A central host was down while another host was removed, and still accepts its certificates.
     no_active_daemon:
       level: error
       meaning: No instance of ovn-northd or ovn-ic is active.

@@ -22,6 +22,8 @@ from ..._base.untrusted_files import read_file
 from .names import CHASSIS, IPSEC_ORGANIZATION
 from .removed import Removed
 
+_REMEDY = "Restore the directory of the CA. If no copy is left, rename the directory, and try again."
+
 
 def read(ca_cert: str, ca_key: str) -> tuple[Any, Any]:
     """The certificate of the CA, and the private key that belongs to it.
@@ -31,15 +33,13 @@ def read(ca_cert: str, ca_key: str) -> tuple[Any, Any]:
     try:
         certificate: Any = x509.load_pem_x509_certificate(read_file(ca_cert))
     except (OSError, ValueError) as e:
-        raise InvalidValue(f"The files of the CA cannot be read: {e}. Restore its directory.") from e
+        raise InvalidValue(f"The files of the CA cannot be read: {e}. {_REMEDY}") from e
     for path in (ca_key, f"{ca_key}.new", f"{ca_key}.old"):
         with contextlib.suppress(OSError, TypeError, ValueError):
             key = serialization.load_pem_private_key(read_file(path), None)
             if _identifier(key) == _identifier(certificate):
                 return certificate, key
-    raise InvalidValue(
-        f"{ca_key} cannot be read, or does not belong to {ca_cert}. Restore the directory of the CA.", option="ca_key"
-    )
+    raise InvalidValue(f"{ca_key} cannot be read, or does not belong to {ca_cert}. {_REMEDY}", option="ca_key")
 
 
 def sign(builder: Any, key: Any) -> str:

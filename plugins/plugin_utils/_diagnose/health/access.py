@@ -6,6 +6,8 @@
 from __future__ import annotations
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.addresses import split_remote
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.removed import merge_removed
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import playbook
 from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 
@@ -68,6 +70,17 @@ def check_chassis_certificates(report: HealthReport, site: CheckedSite) -> None:
             report.problem(
                 "chassis_has_full_access", About.CERTIFICATES, text, host, remedy=remedy, commands=[playbook("deploy")]
             )
+
+
+def check_removed_hosts_are_locked_out(report: HealthReport, site: CheckedSite) -> None:
+    """Report central hosts that have missed a removal. A run updates their servers and CA copy together."""
+    records = {host: site.lock_outs.ok[host] for host in site.ca_holders if host in site.lock_outs.ok}
+    everywhere = merge_removed(records.values())
+    for host, record in records.items():
+        missed = sorted(name for name, count in everywhere.items() if record.get(name, 0) < count)
+        if missed:
+            text = f"its servers still accept the certificates of {few(missed)}, because it has missed the removal."
+            report.problem("lock_out_missed", About.CERTIFICATES, text, host, commands=[playbook("deploy")])
 
 
 def check_tunnels_are_encrypted(report: HealthReport, site: CheckedSite) -> None:

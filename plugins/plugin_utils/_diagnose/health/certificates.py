@@ -126,8 +126,9 @@ def check_ca_exists(report: HealthReport, site: CheckedSite) -> None:
         return
     text = "No central host has the CA, so certificates cannot be issued or renewed."
     remedy = (
-        "Restore your copy of /etc/ovn/pki on the first central host, and run deploy. Without a copy, rename "
-        "/etc/ovn/tls/cert.pem on all hosts, and run deploy at once: it creates a new CA, and clients outside the "
-        "inventory need new certificates. If another CA issues the certificates, set ovn_pki_mode: provided."
+        "Restore your copy of /etc/ovn/pki on the first central host, and run deploy. Without a copy, rename what "
+        "is left of /etc/ovn/pki on the central hosts, rename /etc/ovn/tls/cert.pem on all hosts, and run deploy at "
+        "once: it creates a new CA, and clients outside the inventory need new certificates. "
+        "If another CA issues the certificates, set ovn_pki_mode: provided."
     )
     report.problem("ca_missing", About.CERTIFICATES, text, remedy=remedy)

@@ -10,6 +10,7 @@ from functools import cached_property
 from operator import itemgetter
 from typing import Any, NamedTuple, Optional
 
+from ansible_collections.northbound.ovn.plugins.module_utils._deploy.tls.removed import Removed
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Stops
 from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans import is_true
 
@@ -162,6 +163,7 @@ class CheckedSite:
         self.listeners: TaskResults[list[str]] = self._results("listeners", servers, "targets", itemgetter("targets"))
         self.backups = self._results("backups", servers, "files", parse_backup_files)
         self.stored_cas: TaskResults[str] = self._results("ca", inventory.hosts, "current", itemgetter("current"))
+        self.lock_outs: TaskResults[Removed] = self._results("ca", inventory.hosts, "removed", itemgetter("removed"))
         self.pacemaker = self._results("pacemaker", inventory.central, "rc", PacemakerState.parse)
         self.relays = self._results("relay", inventory.relays, "tables", parse_relay_nb_cfg)
         # the number of the configuration that has reached the Southbound; None in check mode

@@ -41,6 +41,7 @@ STEPS = (
     certificates.check_ca_exists,
     access.check_databases_use_tls,
     access.check_chassis_certificates,
+    access.check_removed_hosts_are_locked_out,
     access.check_port_filters,
     # Database servers
     members.check_servers_were_read,

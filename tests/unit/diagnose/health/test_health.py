@@ -246,6 +246,16 @@ def test_chassis_whose_certificate_opens_the_northbound() -> None:
     assert report(hosts, groups={"ovn_clients": ["h1"]})["diagnostics"] == []
 
 
+def test_central_host_that_has_missed_a_removal() -> None:
+    hosts = site()
+    for host in CENTRAL:
+        hosts[host]["ca"] = {"current": "f", "removed": {"h8": 1, "h9": 2}}
+    assert problems(hosts) == []
+    hosts["c3"]["ca"]["removed"] = {"h8": 1, "h9": 1}
+    (text,) = problems(hosts)
+    assert text.startswith("c3: its servers still accept the certificates of h9,")
+
+
 def test_site_without_a_ca() -> None:
     hosts = site()
     for host in CENTRAL:
