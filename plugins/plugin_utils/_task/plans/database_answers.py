@@ -123,6 +123,7 @@ def _after_recreation(operation: OperationRun, lost: Sequence[str], lock_outs: S
     lines = []
     if lost and not operation.check:
         lines += [*lock_outs, f"Never start {listed(lost)} again with the old database files."]
+        lines.append("Reinstall each lost host and run deploy, or remove it from the inventory.")
     if operation.failed:
         return [*lines, *operation.incomplete("The reconnection of relays and chassis")]
     return [*lines, *operation.closing()]

@@ -14,6 +14,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.queries import QUERIES, SiteQuery
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health import access, certificates, ports
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.rounds import HostRounds
@@ -22,8 +23,10 @@ from ansible_collections.northbound.ovn.tests.support.isolated_chassis import Is
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb, free_port
 from ansible_collections.northbound.ovn.tests.support.process import wait_for
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT, schemas
+from ansible_collections.northbound.ovn.tests.support.raft import Cluster
+from ansible_collections.northbound.ovn.tests.support.rpc import Rpc
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
-from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT
+from ansible_collections.northbound.ovn.tests.support.timeouts import EVENT_TIMEOUT, EXPIRING_TIMEOUT
 from ansible_collections.northbound.ovn.tests.support.tls import CertificateAuthority
 
 Row = dict[str, Any]
@@ -174,3 +177,25 @@ def test_only_recent_and_intact_backups_count(server: Ovsdb, directory: Path) ->
     assert has_backup(), "although the database has not changed"
     newest.write_bytes(b"damaged")
     assert not has_backup()
+
+
+@pytest.mark.slow
+def test_queries_end_when_the_server_has_lost_its_quorum(directory, nb, monkeypatch):
+    """The quorum can go after the first query. Each further one would wait for its own time limit."""
+    cluster = Cluster(directory, schemas("ovn-sb")[-1])
+    last = cluster.leader()
+    for member in cluster.members:
+        if member is not last:
+            member.daemon.kill()
+
+    def is_cut_off():
+        with Rpc(last.socket) as rpc:
+            return not rpc.select("_Server", "Database", ["name", "==", cluster.database])[0]["connected"]
+
+    wait_for(is_cut_off, "the leader has lost its quorum")
+    monkeypatch.setitem(QUERIES, "ports", QUERIES["ports"]._replace(seconds=EXPIRING_TIMEOUT))
+    monkeypatch.setitem(QUERIES, "rules", SiteQuery(lambda *_clients: {"has_run": True}))
+    sockets = {"nb_socket": nb.unix, "sb_socket": f"unix:{last.socket}"}
+    observed = run_module("internal_host_info", {**sockets, "observe": [{"name": "ports"}, {"name": "rules"}]})
+    assert observed["observed"]["rules"] == observed["observed"]["ports"]
+    cluster.stop()
