@@ -3,6 +3,7 @@
 # undrain_chassis moves the gateways back.
 #
 #   ansible-playbook northbound.ovn.drain_chassis -e ovn_host=gw1
+#   ansible-playbook northbound.ovn.drain_chassis -e ovn_host=hv1 -e ovn_drain_chassis_backends=true
 - name: Check the inventory
   ansible.builtin.import_playbook: plays/inventory.yml
   vars:
@@ -70,6 +71,8 @@
         - name: Move the gateways to other chassis
           northbound.ovn.chassis_drain:
             names: "{{ __ovn_chassis }}"
+            backends: "{{ ovn_drain_chassis_backends | default(false) }}"
+            accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
           register: __ovn_drained
 
         - name: List the ports that remain on the chassis

@@ -83,6 +83,7 @@
         - name: Move the gateways to other chassis
           northbound.ovn.chassis_drain:
             names: "{{ __ovn_registered }}"
+            accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
           when: __ovn_registered | length > 0
 
         # The ovn_controller role does this for reachable hosts. A host in another OVN group still needs its certificate.

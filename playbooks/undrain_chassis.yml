@@ -1,5 +1,5 @@
 ---
-# Moves the gateways that drain_chassis has moved away back to their chassis.
+# Moves the gateways that drain_chassis has moved away back to their chassis, and puts back the backends that it has drained.
 #
 #   ansible-playbook northbound.ovn.undrain_chassis -e ovn_host=gw1
 - name: Check the inventory
@@ -37,6 +37,7 @@
           northbound.ovn.chassis_drain:
             names: "{{ __ovn_chassis }}"
             state: absent
+            accept_warnings: "{{ ovn_accept_warnings | default([]) }}"
           register: __ovn_undrained
       rescue:
         - name: End with the reason

@@ -14,15 +14,25 @@
     acl_drops_nothing:
       level: stop
       meaning: An ACL matches only packets that OVN always allows.
+    backend_drained:
+      level: inform
+      meaning: A backend is drained.
+      repeat: true
+    backend_not_drained:
+      level: stop
+      meaning: A load balancer without a health check would keep using a drained workload.
     backends_offline:
       level: inform
-      meaning: Backends of a load balancer have not passed their first health checks.
+      meaning: Running backends of a load balancer do not pass their health checks.
     backends_unknown:
       level: inform
       meaning: The state of a load balancer's backends could not be read.
     chassis_missing:
       level: inform
       meaning: A row or a network names a chassis that the Southbound does not have.
+    drain_unconfirmed:
+      level: inform
+      meaning: Some chassis have not confirmed that they have stopped using a drained backend.
     dynamic_address_missing:
       level: inform
       meaning: OVN has not assigned an address to a port.
@@ -41,6 +51,9 @@
     health_check_source_changes:
       level: stop
       meaning: The health checks of a running backend get another source address, and some updates of OVN 24.03 to 25.09 then take the backend offline.
+    last_backend:
+      level: stop
+      meaning: A drain would leave a load balancer without a healthy backend.
     misspelled_key:
       level: stop
       meaning: An unknown key is one typo away from a known key, or is a DHCP option, with which OVN answers no requests.
@@ -78,6 +91,9 @@
     route_repeated:
       level: inform
       meaning: ovn-northd writes an existing route twice.
+    row_has_owner:
+      level: inform
+      meaning: A task edits a row of a network or repository, whose next run resets it.
     routes_not_learned:
       level: inform
       meaning: This OVN release cannot learn routes under role-based access control.
@@ -423,7 +439,7 @@
   codes:
     backend_never_started:
       level: inform
-      meaning: A load balancer sends connections to a backend that has never started.
+      meaning: A load balancer that is not in service yet, or not of a network, sends connections to a backend that is not running.
     bgp_routes_not_announced:
       level: inform
       meaning: BIRD does not announce a router or a prefix.
@@ -523,6 +539,7 @@
     port_disabled:
       level: inform
       meaning: A port or router is disabled.
+      repeat: true
     port_down:
       level: inform
       meaning: A port is down.
@@ -566,6 +583,9 @@
     updates_waiting:
       level: inform
       meaning: The package lists have OVN or Open vSwitch updates, which only the `upgrade` playbook installs.
+    watcher_down:
+      level: inform
+      meaning: The `ovn-watcher` service of a central host is not running.
     wrong_vlan:
       level: inform
       meaning: A next hop responds in another VLAN.
@@ -575,6 +595,9 @@
     backup_missing:
       level: stop
       meaning: No host has a recent backup of a database.
+    balancer_loses_connections:
+      level: stop
+      meaning: A network's load balancer sends connections to a backend that cannot answer, or has no healthy backend left.
     ca_missing:
       level: stop
       meaning: No central host has the CA.

@@ -35,6 +35,8 @@ surveys:
        question_description: "Default: ovn_chassis"}
   drain_chassis:
     - {variable: ovn_host, question_name: Chassis to drain, type: text, required: true, min: 1}
+    - {variable: ovn_drain_chassis_backends, question_name: Drain its load balancer backends too, type: multiplechoice,
+       required: false, choices: ["false", "true"], question_description: "Default: false"}
     - {variable: ovn_drain_chassis_unchecked, question_name: Drain it without testing the uplinks, type: multiplechoice,
        required: false, choices: ["false", "true"], question_description: "Default: false"}
   drift:

@@ -28,6 +28,22 @@
       ansible.builtin.import_tasks: tasks/connect.yml
       vars: {how: through the second gateway}
 
+    - name: Wait until the watcher has taken out the backend of the lost gateway
+      ansible.builtin.command: ovn-sbctl --bare --columns=status find Service_Monitor logical_port=web-1
+      register: lab_monitors
+      until: lab_monitors.stdout.split() | unique == ['offline']
+      changed_when: false # it only reads
+      retries: 100
+      delay: 3
+      delegate_to: c1
+      run_once: true
+
+    - name: Test the load balancer
+      ansible.builtin.import_tasks: tasks/connect.yml
+      vars: &only_web_2
+        how: without web-1
+        connections: "{{ [{'client': 'internet', 'to': lab_website, 'servers': ['web-2']}] * 10 }}"
+
     - name: Restore the links
       ansible.builtin.shell: ip link set mgmt0 up && ip link set phy0 up
       changed_when: true
@@ -40,3 +56,26 @@
     - name: Test the connections again
       ansible.builtin.import_tasks: tasks/connect.yml
       vars: {how: through the first gateway}
+
+    - name: Wait for the backends
+      ansible.builtin.import_tasks: tasks/backends.yml
+
+    - name: Drain a backend
+      northbound.ovn.backend: {network: shop, workload: web-1, state: drained, timeout: 300}
+      delegate_to: c1
+      run_once: true
+
+    - name: Test the load balancer with the drained backend
+      ansible.builtin.import_tasks: tasks/connect.yml
+      vars: *only_web_2
+
+    - name: Put the backend back
+      northbound.ovn.backend: {network: shop, workload: web-1, state: serving, timeout: 300}
+      delegate_to: c1
+      run_once: true
+
+    - name: Test the load balancer with both backends
+      ansible.builtin.import_tasks: tasks/connect.yml
+      vars:
+        how: with web-1 again
+        connections: [{client: internet, to: "{{ lab_website }}", servers: [web-1, web-2]}]

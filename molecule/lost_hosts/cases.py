@@ -9,6 +9,7 @@ import re
 from pathlib import Path
 
 import pytest
+from ansible_collections.northbound.ovn.tests.support.lab_blog import Blog
 from ansible_collections.northbound.ovn.tests.support.lab_site import CENTRAL, LabSite, eventually
 
 CHASSIS = ("h1", "h2", "h3")
@@ -24,9 +25,6 @@ SHOP = {
         "web-3": {"address": "10.10.1.13", "groups": ["web"]},
         "job-1": {"groups": ["jobs"]},
     },
-    "load_balancers": {
-        "pool": {"subnet": "front", "port": 80, "to": {"workloads": ["web-1", "web-2"]}, "health_check": False}
-    },
     "security_groups": {
         "web": [{"direction": "ingress"}, {"direction": "egress"}],
         "jobs": [
@@ -35,6 +33,7 @@ SHOP = {
         ],
     },
 }
+POOL = {"subnet": "front", "port": 80, "to": {"workloads": ["web-1", "web-2"]}, "health_check": False}
 CRM = {
     "name": "crm",
     "uplink": UPLINK,
@@ -217,6 +216,80 @@ def test_redundant_site(site):
     assert not any(power_off_each(site, CENTRAL + CHASSIS, attached=CHASSIS).values())
 
 
+def test_service_scales_and_is_updated(site):
+    blog = Blog(site)
+    blog.define("app-1", "app-2")
+    blog.start("app-1", "app-2")
+    with blog.customers() as visits:
+        blog.define("app-1", "app-2", "app-3")
+        blog.start("app-3")
+        blog.update()
+        site.module("c1", "backend", network="blog", workload="app-3", state="drained")
+        blog.wait_until_idle("app-3")
+        blog.define("app-1", "app-2")
+    assert visits.servers == {"app-1", "app-2", "app-3"}
+    assert visits.lost == []
+    site.module("h3", "vif", port="app-3", state="absent")
+
+
+def test_service_outlasts_faults_of_the_control_plane(site):
+    blog = Blog(site)
+    blog.define("app-1", "app-2", "app-3")
+    blog.start("app-3")
+    southbound = "tcp dport 6642 drop"
+    with blog.customers() as visits:
+        site.shell("h3", f"nft 'table ip cut {{ chain out {{ type filter hook output priority 0; {southbound}; }}; }}'")
+        blog.serve_for_a_while()
+        site.shell("h3", "nft delete table ip cut; pkill -STOP -x ovn-controller")
+        blog.serve_for_a_while()
+        site.shell("h3", "pkill -CONT -x ovn-controller")
+        for host in CENTRAL:
+            site.shell(host, "systemctl stop ovn-watcher")
+        blog.serve_for_a_while()
+    assert visits.lost == []
+    assert set(blog.states().values()) == {"online"}
+
+    report = site.health()
+    assert {risk["host"] for risk in report["risks"] if risk["loses"] == "backends"} == set(CHASSIS)
+    assert "ovn-watcher is not running" in str(report["warnings"])
+    site.playbook("deploy")
+    assert site.shell("c1", "ps -o user= -p $(systemctl show --value -p MainPID ovn-watcher)").strip() == "nobody"
+    assert "can lose any one host" in site.playbook("health")
+
+
+@pytest.mark.parametrize("role", ["hypervisor", "gateway"])
+def test_service_loses_a_host(site, role):
+    blog = Blog(site)
+    host = "h3" if role == "hypervisor" else blog.gateway()
+    backend = f"app-{host[-1]}"
+    with blog.customers() as visits:
+        site.power_off(host)
+        eventually(lambda: blog.states()[backend], "unreachable")
+        blog.serve_for_a_while()
+    assert visits.lost
+    assert visits.seconds_of_loss <= 5
+
+    if role == "hypervisor":
+        answer = site.playbook("explain -e 'ovn_explain_from=app-1 ovn_explain_to=blog/www ovn_explain_port=80'", None)
+        assert "app-3 is on h3, which the other chassis cannot reach" in " ".join(answer.split())
+        assert "app-3" in site.playbook("drain_chassis -e ovn_host=h3 -e ovn_drain_chassis_backends=true")
+        assert blog.states()[backend] == "drained"
+        site.playbook("undrain_chassis -e ovn_host=h3")
+    site.power_on(host)
+    if host in FLOATING_IPS:
+        prepare_uplink(site, host)
+    attach(site, host)
+    blog.start(backend)
+
+
+def test_service_is_removed(site):
+    for host in CHASSIS:
+        site.shell(host, "systemctl stop blog")
+        site.module(host, "vif", port=f"app-{host[-1]}", state="absent")
+    site.module("c1", "network", name="blog", state="absent")
+    eventually(lambda: "sentinel" in site.shell("c1", "ovn-nbctl --no-leader-only ls-list"), False)
+
+
 def test_first_central_host_is_lost_with_copies(site):
     ca = site.shell("c1", "cat /etc/ovn/pki/ca.pem")
     site.power_off("c1")
@@ -281,7 +354,8 @@ def test_outside_machine_has_a_floating_ip(site):
 
 def test_causes_between_networks(site):
     workloads = {**SHOP["workloads"], "vpn": {"routes": ["172.16.0.0/16"], "groups": []}}
-    site.module("c1", "network", **{**SHOP, "workloads": workloads}, peers={"crm": {"cidr": "10.20.0.0/16"}})
+    shop = {**SHOP, "workloads": workloads, "load_balancers": {"pool": POOL}}
+    site.module("c1", "network", **shop, peers={"crm": {"cidr": "10.20.0.0/16"}})
     site.module("c1", "network", **CRM, wait="hv")
     attach(site, "h1", ["job-1", "api-1"])
     attach(site, "h2", ["vpn", "open-1"])

@@ -26,6 +26,7 @@ __ovn_units:
   - ovn-uplinks.service
   - ovn-underlay.service
   - ovn-ic.service
+  - ovn-watcher.service
   - ovn-northd.service
   - ovn-central.service
   - ovn-ic-db.service

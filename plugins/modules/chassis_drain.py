@@ -51,7 +51,15 @@ options:
     type: str
     choices: [present, absent]
     default: present
+  backends:
+    description:
+      - Whether to also drain the load balancer backends that run on the chassis, as M(northbound.ovn.backend) does.
+        The task then fails without changing anything if a load balancer would lose its last healthy backend.
+      - O(state=absent) always puts these backends back. A drain by M(northbound.ovn.backend) stays.
+    type: bool
+    default: false
 seealso:
+  - module: northbound.ovn.backend
   - module: northbound.ovn.chassis_info
   - module: northbound.ovn.port_binding_info
   - module: northbound.ovn.ha_chassis_group
@@ -82,6 +90,17 @@ carriers:
   returned: success
   type: dict
   sample: {cr-edge-public: gw2}
+backends:
+  description: The state of each backend on the chassis after the task, by port. With O(state=absent), only the
+    backends that were put back.
+  returned: success
+  type: dict
+  sample: {web-1: drained, web-2: serving}
+diagnostics:
+  description: The warnings that were not accepted, each with C(code), C(object), C(message) and C(remedy).
+  returned: if there are such warnings
+  type: list
+  elements: dict
 """
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start import quick_start
@@ -89,8 +108,12 @@ from ansible_collections.northbound.ovn.plugins.module_utils._base.quick_start i
 quick_start()
 
 from contextlib import closing
+from functools import partial
 from typing import Any
 
+from ansible.module_utils.basic import AnsibleModule
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.backends.drain import BackendDrains
+from ansible_collections.northbound.ovn.plugins.module_utils._manage.backends.of_chassis import ChassisBackends
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.drain import move_gateways
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     NB_SPEC,
@@ -101,26 +124,55 @@ from ansible_collections.northbound.ovn.plugins.module_utils._task.module import
     start,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._task.outcome import guarded
+from ansible_collections.northbound.ovn.plugins.module_utils._task.warning_module import warn
+
+SPEC: dict[str, Any] = {
+    "names": {"type": "list", "elements": "str", "required": True},
+    "backends": {"type": "bool", "default": False},
+}
+
+
+def change_chassis(module: AnsibleModule) -> dict[str, Any]:
+    """Return the module's result."""
+    params = module.params
+    names = sorted(set(params["names"]))
+    is_drain = params["state"] == "present"
+    connect = partial(southbound, params, params["timeout"])
+    with (
+        closing(northbound(params)) as nb,
+        closing(connect()) as sb,
+        closing(BackendDrains(nb, connect, module.gate)) as drains,
+    ):
+        backends = ChassisBackends(nb, sb, drains, names)
+        if is_drain and params["backends"]:
+            backends.drain(check=True)  # it refuses before a gateway has moved
+        changed, gateways, carriers = move_gateways(nb, sb, names, is_drain, module.check_mode)
+        if not is_drain:
+            plan = backends.put_back(module.check_mode)
+        elif params["backends"]:
+            plan = backends.drain(module.check_mode)
+        else:
+            plan = backends.leave()
+    warn(module, plan.warnings)
+
+    result: dict[str, Any] = {
+        "changed": changed or bool(plan.operations),
+        "gateways": gateways.after,
+        "carriers": carriers,
+        "backends": plan.states(plan.after),
+    }
+    if module._diff:
+        result["diff"] = {"before": gateways.before, "after": gateways.after}
+        if plan.operations:
+            result["diff"]["before"] = {**gateways.before, "backends": plan.states(plan.before)}
+            result["diff"]["after"] = {**gateways.after, "backends": plan.states(plan.after)}
+    return result
 
 
 def main() -> None:
     """Run the module."""
-    module = start(
-        {**NB_SPEC, **SB_REMOTES_SPEC, **STATE_SPEC, "names": {"type": "list", "elements": "str", "required": True}}
-    )
-    params = module.params
-
-    def work() -> dict[str, Any]:
-        with closing(northbound(params)) as nb, closing(southbound(params, params["timeout"])) as sb:
-            changed, plan, carriers = move_gateways(
-                nb, sb, sorted(set(params["names"])), params["state"] == "present", module.check_mode
-            )
-        result = {"changed": changed, "gateways": plan.after, "carriers": carriers}
-        if module._diff:
-            result["diff"] = {"before": plan.before, "after": plan.after}
-        return result
-
-    guarded(module, work)
+    module = start({**NB_SPEC, **SB_REMOTES_SPEC, **STATE_SPEC, **SPEC})
+    guarded(module, lambda: change_chassis(module))
 
 
 if __name__ == "__main__":

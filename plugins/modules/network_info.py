@@ -11,7 +11,7 @@ short_description: Show subnets and workloads
 version_added: 1.0.0
 description:
   - Lists subnets with their used and free addresses, and workloads with their chassis and state. Also lists routers,
-    peers, gateway ports, NAT rules, load balancers and ACLs.
+    peers, gateway ports, NAT rules, load balancers with the state of their backends, DNS records and ACLs.
   - Reads any Northbound, including one managed by OpenStack Neutron or Incus, and uses the display names of those
     systems. If several rows of the same kind share a name, the module appends the owner or the OVN name in parentheses.
     A chassis whose name is a UUID is listed under its hostname.
@@ -201,15 +201,36 @@ nat:
       workload: web-1
       conditional: false
 load_balancers:
-  description: One entry for each virtual address of the load balancers that a switch or router uses. C(forward) is
-    V(true) for a forwarded port, and C(names) lists additional DNS names. A peer's load balancers appear only in
-    RV(peers).
+  description:
+    - One entry for each virtual address of the load balancers that a switch or router uses. C(forward) is V(true) for a
+      forwarded port, and C(names) lists additional DNS names. A peer's load balancers appear only in RV(peers).
+    - A backend's C(state) is V(online) or V(offline), as its health check reports; V(drained) by
+      M(northbound.ovn.backend); V(unreachable) if the other chassis have lost its chassis; V(unchecked) if it gets
+      connections without a health check's result; or V(unknown) without the Southbound.
   returned: success
   type: list
   elements: dict
   sample:
     - {name: website, load_balancer: shop-website, owner: shop, forward: false, vip: "192.0.2.80:80", protocol: tcp,
-       backends: [{address: "10.1.0.2:80", workload: web-1}]}
+       backends: [{address: "10.1.0.2:80", workload: web-1, state: online}]}
+dns:
+  description: The names that have a domain, for a DNS server outside the overlay. Each record has C(name), C(type) and
+    C(data), as in a zone file.
+  returned: success
+  type: dict
+  contains:
+    internal:
+      description: The A, AAAA and PTR records with which OVN answers workloads. Use them for clients that have a route
+        to the subnets.
+      type: list
+      elements: dict
+      sample: [{name: web-1.shop.internal, type: A, data: 10.1.0.2}]
+    public:
+      description: The names that have an address in the uplink. This is the address of a load balancer, a workload's
+        floating IP, or else the address of its forwarded ports.
+      type: list
+      elements: dict
+      sample: [{name: web-1.shop.internal, type: A, data: 192.0.2.20}]
 acls:
   description: The groups and switches that have ACLs, each with C(name) and the names of its C(workloads).
   returned: success
@@ -282,6 +303,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.
     BindingStates,
 )
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.scope import OverviewScope
+from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.overview.services import checked_pools
 from ansible_collections.northbound.ovn.plugins.module_utils._task.module import (
     NB_SPEC,
     SB_REMOTES_SPEC,
@@ -302,7 +324,7 @@ def main() -> None:
     def bindings(scope: OverviewScope) -> BindingStates:
         try:
             with closing(southbound(params)) as client:
-                return BindingStates(client, scope.names.keys())
+                return BindingStates(client, scope.names.keys(), checked_pools(scope))
         except InvalidValue:
             raise
         except TaskError as e:

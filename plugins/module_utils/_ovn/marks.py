@@ -44,6 +44,7 @@ ON_DEMAND = "northbound.ovn:on_demand"  # no chassis needs to have the port
 
 SHARED = "northbound.ovn:shared"  # of the switch of a physical network and its localnet port, which have no owner
 HASHES = "northbound.ovn:hashes"  # of the row with the hashes of an owner's last change; also begins its name
+SENTINEL = "northbound.ovn:sentinel"  # of the rows that ovn-watcher keeps; see sentinels.py
 SCRATCH = "northbound.ovn:scratch"  # of SB_Global: this is a scratch site, which never has chassis
 # In the rows of an owner, `exact` removes these keys if the document does not have them.
 KEYS = frozenset(

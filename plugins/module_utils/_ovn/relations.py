@@ -91,3 +91,8 @@ def has_dynamic_addresses(port: AnyRow) -> bool:
 def has_unknown_addresses(port: AnyRow) -> bool:
     """Whether a switch port also receives the packets for MAC addresses that no port lists."""
     return "unknown" in (_column(port, "addresses") or ()) or _column(port, "type") == "switch"
+
+
+def is_workload_port(table: str, values: Mapping[str, Any]) -> bool:
+    """Whether a row is the switch port of a virtual machine or container."""
+    return table == "Logical_Switch_Port" and values["type"] == ""

@@ -43,10 +43,11 @@ def logins(rows: Iterable[Row], network: str, jump: str | None) -> dict[str, Log
             remedy="run its task of northbound.ovn.network, or check the spelling",
         )
     if jump and jump not in workloads:
+        ports = [port for port, row in workloads.items() if workload_name(row["external_ids"]) == jump]
         raise NotFound(
             f"the network {network} has no workload with the port {jump!r}",
             option="jump",
-            remedy="add one for this purpose alone",
+            remedy=f"use the name of this workload's port, {ports[0]}" if ports else "add one for this purpose alone",
         )
     holders: Counter[str] = Counter()
     for row in workloads.values():

@@ -20,6 +20,7 @@ RUN = {"ovn": os.environ.get("OVN_RUNDIR", "/run/ovn"), "ovs": os.environ.get("O
 BGP = os.environ.get("OVN_BGP_RUNDIR", "/run/ovn-bgp")  # exists if the role ovn_bgp announces addresses
 FRR = os.environ.get("OVN_FRR_FILE", "/etc/ovn-frr.conf")  # exists if this role connects logical switches to the fabric
 KUBERNETES = "/etc/ovn/kubernetes.json"  # exists if the role ovn_kubernetes runs a controller
+WATCHER = "/etc/systemd/system/ovn-watcher.service"  # of the role ovn_northd
 # BIRD and FRR face the network. Once compromised, they could answer never, or without end.
 ASK_BIRD = 'timeout "$0" birdc -r -s "$1" show protocols all | head -c 1000000'
 ASK_FRR = 'timeout "$0" vtysh --vty_socket /run/frr/ovn -c "show bgp l2vpn evpn summary json" | head -c 1000000'
@@ -301,6 +302,9 @@ def collect(roles: list[str], certificate: str) -> Metrics:
                 database_metrics(metrics, daemon)
     if "central" in roles:
         metrics.add("ovn_northd_active", "active" in (ask("ovn", "ovn-northd", "status") or ""))
+        if os.path.exists(WATCHER):
+            state = output("systemctl", "show", "--property=SubState", "ovn-watcher") or ""
+            metrics.add("ovn_daemon_up", "SubState=running" in state, daemon="ovn-watcher")
         if os.path.exists(KUBERNETES):
             kubernetes_metrics(metrics)
     if "chassis" in roles:

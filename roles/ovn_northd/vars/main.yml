@@ -16,6 +16,17 @@ __ovn_northd_list:
           enabled: "{{ ovn_northd_state == 'present' }}"
           masked: "{{ ovn_northd_state != 'present' }}"
 
+    # It uses the sockets of the host's own database servers.
+    - name: watcher
+      wanted: "{{ ovn_northd_state == 'present' and 'ovn_central' in group_names }}"
+      files:
+        - {path: /usr/local/lib/ovn-watcher, directory: true}
+        - {path: /usr/local/lib/ovn-watcher/ovn_watcher, src: ovn_watcher}
+        - {path: /usr/local/lib/ovn-watcher/ovn-watcher.py, src: ovn-watcher.py}
+        - {path: /etc/systemd/system/ovn-watcher.service, src: ovn-watcher.service}
+      services:
+        - name: ovn-watcher
+
     - name: test_programs
       wanted: "{{ __ovn_northd_needs_test_programs }}"
       packages: "{{ __ovn_names_own.chassis_packages }}"

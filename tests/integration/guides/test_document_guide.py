@@ -157,15 +157,27 @@ def test_from_empty_to_drift(repository: Repository, nb: Ovsdb) -> None:
     assert repository.answer.startswith("Applied the change of provider, shop.\n")
     assert "Expectations met: 2, in a simulation." in repository.answer
     assert repository.names("Logical_Switch_Port") == {"public-world", "shop-web-edge", "web-1", "web-2", "public-shop"}
-    nb.ctl("lsp-set-enabled", "web-1", "disabled", "--", "acl-add", "public", "to-lport", "7", "udp", "drop")
+    nb.ctl(
+        "set",
+        "Logical_Switch_Port",
+        "web-1",
+        "tag_request=7",
+        "--",
+        "acl-add",
+        "public",
+        "to-lport",
+        "7",
+        "udp",
+        "drop",
+    )
     drifted = repository.play(
         "drift", fails="shop: northbound.ovn.apply would make this change: changed 1 Logical_Switch_Port"
     )
     assert "provider: its rows contain rows without an owner" in drifted
-    assert '"enabled": false' in drifted
-    assert nb.row("Logical_Switch_Port", ["name", "==", "web-1"])["enabled"] is False, "drift writes nothing"
+    assert '"tag_request": 7' in drifted
+    assert nb.row("Logical_Switch_Port", ["name", "==", "web-1"])["tag_request"] == 7, "drift writes nothing"
     nb.ctl("acl-del", "public")
-    repository.play("drift", ovn_managed_elsewhere=["Logical_Switch_Port.enabled"])
+    repository.play("drift", ovn_managed_elsewhere=["Logical_Switch_Port.tag_request"])
 
 
 def test_preview_and_test_in_a_copy(repository: Repository, nb: Ovsdb) -> None:
@@ -242,14 +254,14 @@ def test_templates(repository: Repository) -> None:
 
 
 def test_rollback_keeps_changes_of_others(repository: Repository, nb: Ovsdb) -> None:
-    """Somebody disables a port of the shop during the run."""
+    """Somebody breaks a port of the shop during the run."""
     repository.fill()
     repository.variables["ovn_owner"] = "shop"
     repository.edit("documents/shop/rules.yml.j2", "priority: 1002", "priority: 1003")
-    failed = repository.fails_after("lsp-set-enabled", "web-2", "disabled")
+    failed = repository.fails_after("lsp-set-port-security", "web-2", "02:00:00:00:00:99")
     assert "shop: NOT rolled back" in failed
     assert "northbound.ovn.undo -e ovn_owner=shop --check" in failed
-    assert nb.row("Logical_Switch_Port", ["name", "==", "web-2"])["enabled"] is False
+    assert nb.row("Logical_Switch_Port", ["name", "==", "web-2"])["port_security"] == "02:00:00:00:00:99"
 
 
 def test_network_definition(repository: Repository, nb: Ovsdb, directory: Path) -> None:
@@ -277,12 +289,12 @@ def test_network_definition(repository: Repository, nb: Ovsdb, directory: Path) 
     trap.check(repository.play("apply"))
     assert "lab: + workload lab-1" in repository.answer
     assert {"lab-1", "lab-2", "public-world"} <= repository.names("Logical_Switch_Port")
-    nb.ctl("lsp-set-enabled", "lab-1", "disabled")
+    nb.ctl("set", "Logical_Switch_Port", "lab-1", "tag_request=7")
     repository.play(
         "drift",
         fails=(
             "lab: northbound.ovn.apply would make this change: ~ Logical_Switch_Port lab-1 in lab-lab: "
-            "enabled unset (was false)"
+            "tag_request unset (was 7)"
         ),
     )
     failed = repository.fails_after(

@@ -7,6 +7,7 @@
 tested_elsewhere:
   # These make `health` fail.
   backup_missing: tests/unit/diagnose/health/test_health.py
+  balancer_loses_connections: tests/integration/manage/backends/test_watcher.py
   ca_missing: tests/unit/diagnose/health/test_health.py
   databases_without_tls: tests/integration/diagnose/health/test_recovery.py
   forwarded_port_taken: tests/unit/diagnose/health/test_health.py
@@ -14,6 +15,7 @@ tested_elsewhere:
   port_missing: tests/integration/diagnose/health/test_recovery.py
   # These stop a task.
   acl_drops_nothing: tests/integration/ovn/match/test_harmful_rules.py
+  backend_not_drained: tests/integration/manage/backends/test_backend.py
   chassis_key_overridden: tests/integration/deploy/chassis/test_chassis.py
   contradicting_rules: tests/integration/ovn/match/test_harmful_rules.py
   dns_reply_too_large: tests/integration/manage/network/test_network_choices.py
@@ -22,6 +24,7 @@ tested_elsewhere:
   groups_omitted: tests/integration/manage/network/test_exposure.py
   health_check_incomplete: tests/integration/manage/rows/test_load_balancer_checks.py
   health_check_source_changes: tests/integration/manage/test_harmful_edits.py
+  last_backend: tests/integration/manage/backends/test_backend.py
   match_crashes_ovn: tests/integration/ovn/match/test_harmful_rules.py
   match_field_ignored: tests/integration/ovn/match/test_harmful_rules.py
   port_on_other_chassis: tests/integration/deploy/vif/test_vif.py

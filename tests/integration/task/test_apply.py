@@ -71,8 +71,8 @@ def test_unreviewed_change_is_not_written(site: Site) -> None:
 
 
 def test_manual_change_after_the_plan_is_not_overwritten(site: Site) -> None:
-    apply(site, CHANGED, "lsp-set-enabled web-2 disabled", fails="digest")
-    assert second_port(site)["enabled"] is False
+    apply(site, CHANGED, "lsp-set-addresses web-2 unknown", fails="digest")
+    assert second_port(site)["addresses"] == "unknown"
 
 
 def test_failed_test_on_the_site_rolls_back(site: Site) -> None:

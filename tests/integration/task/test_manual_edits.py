@@ -24,7 +24,7 @@ def undone(runs: RepositoryRuns) -> list[str]:
 @pytest.mark.parametrize(
     ("command", "words"),
     [
-        ("lsp-set-enabled web-1 disabled", "enabled of Logical_Switch_Port web-1"),
+        ("set Logical_Switch_Port web-1 tag_request=7", "tag_request of Logical_Switch_Port web-1"),
         ("lsp-set-port-security db-1", "port_security of Logical_Switch_Port db-1"),
         ("acl-del shop_sg_db", "the removal of ACL"),
         ("ls-lb-del shop-db shop-website", "load_balancer of Logical_Switch shop-db"),
@@ -57,13 +57,17 @@ def test_edits_in_a_topology_document(nb: Ovsdb, sb: Ovsdb, directory: Path) -> 
         runs.documents["lab"] = document(mtu)
         runs.apply(only_own=False)
         assert not undone(runs)
-    for command in ("acl-del lab", "lsp-set-enabled lab-1 disabled", "clear Address_Set unowned addresses"):
+    for command in (
+        "acl-del lab",
+        "set Logical_Switch_Port lab-1 tag_request=7",
+        "clear Address_Set unowned addresses",
+    ):
         nb.ctl(*command.split())
     runs.documents["lab"] = document("9000")
     runs.apply(only_own=False)
     (warning,) = undone(runs)
     assert (
-        "addresses of Address_Set unowned, enabled of Logical_Switch_Port lab-1, "
+        "addresses of Address_Set unowned, tag_request of Logical_Switch_Port lab-1, "
         "the removal of ACL to-lport 1000 tcp.dst == 23;"
     ) in warning
 

@@ -50,6 +50,7 @@ ALLOWED: dict[str, dict[str, int]] = {
         "tests/support/traffic/guests.py": 1,
     },
     "the pace of a stream of packets, requests or writes": {
+        "molecule/lost_hosts/files/customers.py": 2,
         "molecule/resources/verify/files/conversation.py": 1,
         "molecule/resources/verify/files/keep_asking.py": 1,
         "molecule/resources/verify/files/packets.py": 1,
@@ -73,6 +74,9 @@ ALLOWED: dict[str, dict[str, int]] = {
     "the time in which the scenario measures an outage": {
         "molecule/bgp/tasks/event.yml": 1,
         "molecule/evpn/tasks/event.yml": 1,
+    },
+    "the time in which a benchmark measures idle daemons": {
+        "tests/benchmark/bench_backends.py": 1,
     },
     "the time that a daemon gets to exit before it is killed": {
         "tests/support/process.py": 1,

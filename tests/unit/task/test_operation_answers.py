@@ -44,7 +44,7 @@ CHANGES: dict[str, tuple[dict[str, Any], str]] = {
         {"pattern": "h*", "drained": DRAIN, "bindings": [{"item": "h1", "ports": [{"logical_port": "web-1"}]}]},
         "h1: drained.",
     ),
-    "undrain": ({"chassis": ["h1"], "undrained": DRAIN}, "h1: the gateway priorities are restored."),
+    "undrain": ({"chassis": ["h1"], "undrained": DRAIN}, "h1: undrained."),
     "chassis_removal": (
         {
             "hosts": ["h1"],

@@ -23,6 +23,7 @@ from ..._ovn.southbound.ports import find_ports
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.southbound.single_gateways import single_gateways
 from ..._ovn.southbound.unconnected import unconnected
+from .backends import read_backends
 from .next_hops import HopFinder
 from .rules import unparsable_rules
 from .subnets import SiteSubnets
@@ -37,7 +38,23 @@ def _chassis(_northbound: Client, southbound: Client) -> Result:
 
     # the server cannot wait for a condition on all rows of Chassis_Private
     result = wait_until(lambda: chassis_info(southbound), time.monotonic() + _CATCH_UP, 1, is_up_to_date)
-    return {**result, "single_gateways": [single._asdict() for single in single_gateways(southbound)]}
+    singles = [single._asdict() for single in single_gateways(southbound)]
+    return {**result, "single_gateways": singles, "chassis_behind": _chassis_behind(southbound)}
+
+
+def _chassis_behind(southbound: Client) -> dict[str, list[str]]:
+    """Return the chassis with workloads behind each gateway port that has some."""
+    chassis, groups, ports = native_rows(
+        southbound,
+        Select("Chassis", (), ("_uuid", "name")),
+        Select("HA_Chassis_Group", (("ref_chassis", "!=", ["set", []]),), ("_uuid", "ref_chassis")),
+        Select("Port_Binding", (("type", "==", "chassisredirect"),), ("logical_port", "ha_chassis_group")),
+    )
+    names = {row["_uuid"]: row["name"] for row in chassis}
+    behind = {group["_uuid"]: sorted(names[uuid] for uuid in group["ref_chassis"]) for group in groups}
+    return {
+        port["logical_port"]: behind[port["ha_chassis_group"]] for port in ports if port["ha_chassis_group"] in behind
+    }
 
 
 def _down_ports(_northbound: Client, southbound: Client) -> Result:
@@ -48,11 +65,6 @@ def _down_ports(_northbound: Client, southbound: Client) -> Result:
 def _missing_ports(northbound: Client, _southbound: Client, ports: Collection[str]) -> Result:
     (rows,) = northbound.select(Select("Logical_Switch_Port", (), ("name",)))
     return {"ports": sorted(set(ports).difference(row["name"] for row in rows))}
-
-
-def _unchecked_backends(_northbound: Client, southbound: Client) -> Result:
-    monitors = {"conditions": [["status", "==", None]], "columns": ["logical_port"]}
-    return {"tables": query(southbound, {"Service_Monitor": monitors})}
 
 
 def _choices(northbound: Client, _southbound: Client) -> Result:
@@ -126,12 +138,12 @@ class SiteQuery(NamedTuple):
 QUERIES = {
     "chassis": SiteQuery(_chassis, _CATCH_UP + 10),
     "ports": SiteQuery(_down_ports),
-    "unchecked": SiteQuery(_unchecked_backends),
     "disabled": SiteQuery(_choices),
     "networks": SiteQuery(_provider_networks),
     "advertised": SiteQuery(_advertised_routes),
     # These read all ports or all rules.
     "addresses": SiteQuery(_address_conflicts, 60),
+    "backends": SiteQuery(read_backends, 60),
     "missing": SiteQuery(_missing_ports, 60),
     "hops": SiteQuery(_next_hops, 60),
     "rules": SiteQuery(_rules, 60),

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the hosts tell the controller about next hops, rules and subnets. Each record travels as a dictionary."""
+"""What the hosts tell the controller about next hops, rules, subnets and backends. Each travels as a dictionary."""
 
 from __future__ import annotations
 
@@ -147,3 +147,40 @@ class DisabledLink(NamedTuple):
     table: str
     name: str
     effect: str
+
+
+class PoolMember(NamedTuple):
+    """A backend that is not drained.
+
+    :param name: its port; its address if that is unknown.
+    :param chassis: empty if it is not running.
+    :param is_used: whether it gets new connections.
+    :param is_accused: whether the other chassis have lost their tunnels to its chassis.
+    """
+
+    name: str
+    chassis: str
+    is_used: bool
+    is_accused: bool
+
+
+class ServedAddress(NamedTuple):
+    """A virtual address of a load balancer.
+
+    :param drained: the ports of the backends that are not in `members`.
+    """
+
+    balancer: str
+    is_of_network: bool
+    is_checked: bool
+    members: list[PoolMember]
+    drained: list[str]
+
+    def to_result(self) -> dict[str, Any]:
+        """Return it as plain data."""
+        return {**self._asdict(), "members": [member._asdict() for member in self.members]}
+
+    @classmethod
+    def parse(cls, result: Mapping[str, Any]) -> ServedAddress:
+        """Read the result of `to_result`."""
+        return cls(**{**result, "members": [PoolMember(**member) for member in result["members"]]})

@@ -62,3 +62,9 @@ def kubernetes(run: Run) -> dict[str, Any]:
         status = dict(line.split("=", 1) for line in output.splitlines() if "=" in line)
         results.append({"item": unit, "status": status})
     return {"results": results}
+
+
+def watcher(run: Run) -> dict[str, Any]:
+    """Return whether ovn-watcher is running."""
+    state = run_checked(run, ["systemctl", "show", "--property=SubState", "--value", "ovn-watcher"], TaskError)
+    return {"running": state.strip() == "running"}

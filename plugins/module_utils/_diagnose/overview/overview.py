@@ -10,6 +10,7 @@ from typing import Any
 from ..._base.addresses import parse_entry
 from ..._manage.address_conflicts.model import option, words
 from ..._ovn.network.row_marks import owner_of, workload_marks
+from .dns import dns_views
 from .peers import peer_results
 from .read import BindingStates
 from .routers import gateway_results, router_results
@@ -32,6 +33,7 @@ def overview(scope: OverviewScope, bindings: BindingStates) -> dict[str, Any]:
         workload["groups"] = groups.get(uuid, [])
         workload["unfiltered"] = [direction for direction in DIRECTIONS if (uuid, direction) not in filtered]
         workloads.append(workload)
+    balancers = services.balancers(bindings.backends)
     return {
         "southbound": bindings.known,
         "subnets": subnet_results(scope),
@@ -40,7 +42,8 @@ def overview(scope: OverviewScope, bindings: BindingStates) -> dict[str, Any]:
         "peers": peer_results(scope),
         "gateways": [*gateway_results(scope, bindings)],
         "nat": services.nat,
-        "load_balancers": services.balancers(),
+        "load_balancers": balancers,
+        "dns": dns_views(scope, workloads, balancers),
         "acls": rules.results(),
         "not_enforcing": rules.not_enforcing(),
         "default_drop": rules.default_drop,

@@ -15,6 +15,9 @@ from ..._base.ovsdb.schema import is_uuid
 from ..._manage.address_conflicts.model import RouterAddresses, RouterPort, Switch
 from ..._manage.address_conflicts.rows import BALANCER, COLUMNS, ROUTER, ROUTER_PORT, SWITCH, AddressRows, Table
 from ..._ovn.network.peer_consents import consents_of
+from ..._ovn.pools import Pool
+from ..._ovn.sentinels import IS_NO_SENTINEL
+from ..._ovn.southbound.backend_states import BackendStates
 from ..._ovn.southbound.ports import CHASSIS, DATAPATHS, PARENTS, datapath_of, is_down
 from ..._ovn.southbound.read import Row, all_rows, by_uuid, native_rows, where
 
@@ -23,11 +26,11 @@ _MORE = {
     SWITCH: ("acls", "dns_records"),
     ROUTER: ("external_ids",),
     ROUTER_PORT: ("external_ids",),
-    BALANCER: ("protocol", "ip_port_mappings"),
+    BALANCER: ("protocol", "ip_port_mappings", "health_check"),
     "ACL": ("direction", "tier", "priority", "match", "action", "log", "options", "external_ids"),
     "Port_Group": ("name", "ports", "acls", "external_ids"),
     "Address_Set": ("name",),
-    "DNS": ("records",),
+    "DNS": ("records", "external_ids"),
     "Gateway_Chassis": ("chassis_name", "priority"),
     "HA_Chassis": ("chassis_name", "priority"),
     "HA_Chassis_Group": ("ha_chassis",),
@@ -37,6 +40,7 @@ SELECTS = {
     table: Select(table, (), ("_uuid", *COLUMNS.get(table, ()), *_MORE.get(table, ())))
     for table in {**COLUMNS, **_MORE}
 }
+SELECTS[SWITCH] = SELECTS[SWITCH]._replace(where=(IS_NO_SENTINEL,))
 
 Datapath = Union[Switch, RouterAddresses]
 
@@ -118,11 +122,15 @@ class BindingStates:
     """The port bindings. Without a client, their states are unknown.
 
     :param datapaths: the Northbound uuids of the switches and routers whose ports are needed.
+    :param pools: those whose backends are needed.
     """
 
-    def __init__(self, client: Optional[Client] = None, datapaths: Collection[str] = ()) -> None:
+    def __init__(
+        self, client: Optional[Client] = None, datapaths: Collection[str] = (), pools: Collection[Pool] = ()
+    ) -> None:
         self.known = client is not None
         ports, chassis = _read_bindings(client, datapaths) if client else ([], [])
+        self.backends = BackendStates(client, pools) if client and pools else None
         hosts = Counter(row["hostname"] for row in chassis)
         self._hostnames: dict[str, str] = {}
         for row in chassis:

@@ -14,6 +14,8 @@ from ..._manage.address_conflicts.rows import BALANCER, Row
 from ..._ovn.graph.walk import walk
 from ..._ovn.network.peer_consents import consent_of
 from ..._ovn.network.row_marks import balancer_marks, owner_of
+from ..._ovn.pools import Pool, pools_of
+from ..._ovn.southbound.backend_states import BackendState, BackendStates
 from .read import Datapath
 from .scope import OverviewScope, natural, title
 
@@ -31,6 +33,24 @@ def _is_subnet(address: str) -> bool:
     if "/" not in address or address.endswith("/128"):
         return False
     return not ("." in address and address.endswith("/32"))
+
+
+def checked_pools(scope: OverviewScope) -> list[Pool]:
+    """Return the pools with health checks that a switch or router uses."""
+    uuids: set[str] = set()
+    datapaths: list[Datapath] = [*scope.routers, *scope.switches]
+    for datapath in datapaths:
+        uuids.update(balancers_of(scope.site.rows, datapath.row))
+    return [pool for pool in pools_of(scope.site.rows.get(BALANCER, uuids).values()) if pool.is_checked]
+
+
+def _checked_states(pool: Pool, states: Optional[BackendStates]) -> dict[tuple[str, str], str]:
+    """Return the state of each backend with a health check, by its address and port."""
+    found = {(backend.ip, str(backend.port)): BackendState.DRAINED.value for backend in pool.drained}
+    for backend in pool.members:
+        if backend.logical_port:
+            found[backend.ip, str(backend.port)] = states.of(backend).value if states else "unknown"
+    return found
 
 
 class TranslatedAddresses:
@@ -68,7 +88,7 @@ class TranslatedAddresses:
                 "conditional": limited,
             }
 
-    def balancers(self) -> list[dict[str, Any]]:
+    def balancers(self, states: Optional[BackendStates]) -> list[dict[str, Any]]:
         """Return each virtual address of the load balancers that a switch or router uses."""
         places: dict[str, set[Datapath]] = {}
         datapaths: list[Datapath] = [*self._scope.routers, *self._scope.switches]
@@ -78,7 +98,7 @@ class TranslatedAddresses:
                     places.setdefault(uuid, set()).add(datapath)
         results = []
         for uuid, row in self._site.rows.get(BALANCER, places).items():
-            results += [self._balancer(row, vip, places[uuid]) for vip in row["vips"]]
+            results += [self._balancer(row, pool, places[uuid], states) for pool in pools_of([row])]
         return sorted(results, key=_balancer_order)
 
     def _is_of_peer(self, balancer: str, datapath: Datapath) -> bool:
@@ -86,12 +106,15 @@ class TranslatedAddresses:
         row = self._site.tables[BALANCER].get(balancer)
         return row is not None and (owner_of(datapath.row), owner_of(row)) in self._site.consents
 
-    def _balancer(self, row: Row, vip: str, places: set[Datapath]) -> dict[str, Any]:
+    def _balancer(self, row: Row, pool: Pool, places: set[Datapath], states: Optional[BackendStates]) -> dict[str, Any]:
+        vip = pool.vip
+        state_of = _checked_states(pool, states)
         backends = []
         for backend in filter(None, map(str.strip, row["vips"][vip].split(","))):
-            address, _port = split_endpoint(backend)
+            address, port = split_endpoint(backend)
             workload = self._scope.workloads.get(self._port(address, places) or "")
-            backends.append({"address": backend, "workload": workload})
+            state = state_of.get((address, port), BackendState.UNCHECKED.value)
+            backends.append({"address": backend, "workload": workload, "state": state})
         ids = row["external_ids"]
         marked = balancer_marks(ids)
         is_forward = marked.is_forward if marked else ids.get("neutron:device_owner") == "port_forwarding_plugin"

@@ -1,10 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Wait for the first health checks of a written load balancer.
-
-Since OVN 26.09, a new backend gets no connections before them.
-"""
+"""Wait for the first health checks of a written load balancer. A new backend gets no connections before them."""
 
 from __future__ import annotations
 
@@ -101,10 +98,10 @@ def _checked_ports(northbound: Client, balancers: Collection[str]) -> set[str]:
 def _wait(northbound: Client, southbound: Callable[[], Client], ports: set[str]) -> list[Backend]:
     """Return the backends at these ports that are still offline after their first health checks."""
     with closing(southbound()) as client:
-        if not backends_start_offline(client):
-            return []
         client.deadline = northbound.deadline
         offline = _offline_backends(client, ports)
+        if not offline and not backends_start_offline(client):
+            return []
         patience = max((backend.patience for backend in offline), default=0)
         end = min(time.monotonic() + patience, northbound.deadline - _RESERVE)
         if offline and time.monotonic() < end:

@@ -15,9 +15,10 @@ from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client, logged
 from ..._base.ovsdb.commit import commit
 from ..._ovn.match.acl_terms import NO_DEFAULT, STOPS
+from ..._ovn.tables.columns import OWNER_KEY
 from ..._ovn.tables.declare import Entity
 from .advice import advice_for, spaces
-from .current import Current
+from .current import Current, StoredRow
 from .desired import Desired, ListAction, without_removed_entries
 from .expected import ExpectedRows
 from .map_entries import refuse_unlisted_entries
@@ -82,6 +83,8 @@ def apply(
         if present:
             refuse_unlisted_entries(desired, current.row)
         _add_advice(client, desired, step, current)
+        if step.changed and current.row:
+            current.warnings += _reset_warnings(client, desired, current.row, step)
         acl_guards = _check_acls(client, step, current, present, refuse)
         if step.changed and gate:
             from .harmful_rules import harmful_rules
@@ -224,6 +227,15 @@ def _add_advice(client: Client, desired: Desired, step: Plan, current: Current) 
     current.warnings += advice_for(str(desired), desired, client.schema, step.row, current.row)
     if not current.row:
         current.warnings += spaces(desired)
+
+
+def _reset_warnings(client: Client, desired: Desired, row: StoredRow, step: Plan) -> list[Diagnostic]:
+    owner = row.values.get("external_ids", {}).get(OWNER_KEY)
+    if not owner or client.database != "OVN_Northbound":
+        return []
+    from .owned_rows import reset_warnings
+
+    return reset_warnings(client, desired, row, owner, step)
 
 
 def _check_addresses(client: Client, table: str, step: Plan, current: Current) -> None:

@@ -17,6 +17,7 @@ from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.view import Row, View
 from ..._base.text import few
 from ..._ovn.network.rows import PORTS
+from ..._ovn.pools import PortMapping
 from ..._ovn.tables.releases import lacks
 
 _BALANCER = "Load_Balancer"
@@ -49,8 +50,8 @@ def _mappings(balancers: Iterable[Row]) -> dict[tuple[str, str], str]:
         if not balancer["health_check"]:
             continue
         for backend, mapping in balancer.ip_port_mappings.items():
-            port, _colon, source = mapping.partition(":")
-            sources[backend, port] = source
+            port, source, _drain = PortMapping.parse(mapping)
+            sources[backend, port] = source.removeprefix(":")
     return sources
 
 

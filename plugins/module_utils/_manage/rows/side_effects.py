@@ -17,6 +17,7 @@ from ..._base.ovsdb.changes import Changes
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.query import all_rows, having, including
 from ..._base.ovsdb.view import Row, View
+from ..._ovn.pools import PortMapping
 from ..._ovn.relations import ADDRESS_COLUMNS, BALANCER_COLUMNS, GATEWAY_COLUMNS, address_entries, load_balancers_of
 from ..._ovn.southbound.equal_routes import is_within
 from ..._ovn.tables.known_bugs import STATEFUL_ACL_STOPS_EVPN
@@ -406,7 +407,7 @@ def _probes(view: View) -> set[_Probe]:
     for balancer in balancers:
         names = frozenset(routers.get(balancer.uuid, ()))
         for mapping in filter(None, map(_MAPPING.match, balancer.ip_port_mappings.values())):
-            probes.add(_Probe(mapping["port"], split_endpoint(mapping["source"])[0], names))
+            probes.add(_Probe(PortMapping.parse(mapping["port"]).port, split_endpoint(mapping["source"])[0], names))
     for port in ports:
         probes.update(_Probe(port.name, health_check.src_ip) for health_check in port.health_checks)
     return probes

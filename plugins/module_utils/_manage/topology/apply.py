@@ -118,12 +118,16 @@ def apply_source(
     effects = dict.fromkeys(chain.from_iterable(plan.effects for plan in plans))
     current = plans[-1].current
     warnings = [*effects, *current.warnings, *record.reviewed.warnings]
+    written = _written_rows(transactions)
+    if southbound and plans[0].owned and "Load_Balancer" in written:
+        from ..backends.join import hold_back_new_backends
+
+        warnings += hold_back_new_backends(client, southbound, written["Load_Balancer"])
     for plan in plans:
         if plan.moves and southbound:
             from ..effects.mac_bindings import delete_stale_bindings
 
             warnings += delete_stale_bindings(client, southbound, plan.moves)
-    written = _written_rows(transactions)
     if newest.changed and wait != "none":
         from ..effects.ineffective import wait_for_effect
 

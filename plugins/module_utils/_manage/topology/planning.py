@@ -32,6 +32,7 @@ from .ownership.options import Ownership
 from .planner.ambiguous_rows import refuse_rivals
 from .planner.assigned_values import keep_assigned
 from .planner.attachments import attached
+from .planner.drained_backends import keep_drains
 from .planner.duplicates import refuse_clashes, refuse_duplicates
 from .planner.owned_rows import find_own, leave_to_others, unset_again, update_owner_list
 from .planner.plan import TreePlan, TreePlanner
@@ -152,10 +153,11 @@ class _Planning:
         self._outside_rows = {(table, uuid) for (table, _name), uuid in uuids.items()}
 
     def keep_values_of_others(self) -> None:
-        """Keep the addresses that ovn-northd has assigned, and the ports that pools have put into groups."""
+        """Keep the addresses that ovn-northd has assigned, the ports that pools have put into groups, and drains."""
         is_backup = self._ownership.restored is not None
         self._current.warnings += keep_assigned(self._client, self._kinds, self._removed, is_backup)
         keep_pool_ports(self._client, self._kinds, self._current, self._removed)
+        self._current.warnings += keep_drains(self._client, self._kinds, self._removed)
 
     def apply_ownership(self, owner: str) -> None:
         """Decide which rows are the owner's, and with `exact`, complete them."""

@@ -15,6 +15,7 @@ from ..._base.ovsdb.excerpt import VersionedRow
 from ..match.lexer import strings_in
 from ..network.rule_marks import marked_rule
 from ..network.rule_records import EndKind
+from ..pools import PortMapping
 from .island import numbers_of
 
 _IPV4 = re.compile(r"\d+\.\d+\.\d+\.\d+(?:/[\d.]+)?")
@@ -57,7 +58,7 @@ class Mentions:
             names.update(strings_in(row.wire.get("match", "")))
             names.update(row[column] for column in _PORT_COLUMNS if row[column])
             for mapping in (row["ip_port_mappings"] or {}).values():
-                names.add(mapping.partition(":")[0])
+                names.add(PortMapping.parse(mapping).port)
         return names
 
 

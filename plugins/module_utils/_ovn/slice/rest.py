@@ -12,11 +12,15 @@ from ..._base.ovsdb.client import Select
 from ..graph.names import GROUP, LOAD_BALANCER, SUBNET, WORKLOAD, NameKind
 from ..graph.omitted import Omitted
 from ..network.row_marks import uplink_marks
+from ..sentinels import IS_NO_SENTINEL
 from ..southbound.read import all_rows
 from .northbound import NorthboundSlice
 from .outline import ROUTER
 
-_GATEWAYS = (Select("Gateway_Chassis", (), ("chassis_name",)), Select("HA_Chassis", (), ("chassis_name",)))
+_GATEWAYS = (
+    Select("Gateway_Chassis", (), ("chassis_name",)),
+    Select("HA_Chassis", (IS_NO_SENTINEL,), ("chassis_name",)),
+)
 
 
 def note_rest(*slices: NorthboundSlice, with_names: bool = True) -> None:

@@ -9,6 +9,8 @@ from ..._base.addresses import number_of
 from ..._base.ovsdb.client import Client
 from ..._base.ovsdb.excerpt import NONE, Excerpt, VersionedRow, Where, each_equal, each_uuid, read_versioned
 from ..match.lexer import strings_in
+from ..sentinels import sentinel_name
+from ..southbound.backend_states import dead_chassis
 from ..southbound.ports import DATAPATHS, datapath_of
 from ..southbound.read import native_rows
 from .mentions import Mentions
@@ -100,6 +102,9 @@ class SouthboundSlice:
         peers = {row["options"]["peer"] for row in ports.values() if "peer" in row["options"]}
         if read_versioned(self._client, _PORT, each_equal("logical_port", peers - ports.keys()), ()):
             raise NoSlice  # ovn-northd has not removed a link yet
+        self.excerpt.take(
+            _PORT, each_equal("logical_port", set(map(sentinel_name, dead_chassis(self._client).values())))
+        )
         for table in ("Service_Monitor", "BFD"):
             checks = read_versioned(self._client, table, columns=["logical_port"])
             self.excerpt.take_uuids(table, [row.uuid for row in checks if row["logical_port"] in ports])

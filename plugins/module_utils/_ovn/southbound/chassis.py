@@ -16,6 +16,7 @@ from itertools import chain
 from typing import Any, NamedTuple, Optional
 
 from ..._base.ovsdb.client import MANY, Client, Select
+from ..sentinels import IS_NO_SENTINEL
 from .gateway_networks import gateway_networks
 from .learned_routes import PERMISSIONS, permitted
 from .read import (
@@ -50,7 +51,7 @@ L3_GATEWAYS = Select(
     "Port_Binding", (("type", "==", "l3gateway"),), ("_uuid", "logical_port", "type", "chassis", "options")
 )
 # Identical rows of a select's result are returned only once, so a count needs _uuid as well.
-BOUND = Select("Port_Binding", (("chassis", "!=", ["set", []]),), ("_uuid", "chassis"))
+BOUND = Select("Port_Binding", (("chassis", "!=", ["set", []]), IS_NO_SENTINEL), ("_uuid", "chassis"))
 ADDITIONAL = Select("Port_Binding", (("additional_chassis", "!=", ["set", []]),), ("_uuid", "additional_chassis"))
 
 # Keys of Chassis.other_config that are not features of ovn-controller, but copies of its settings and the type of the
@@ -160,7 +161,7 @@ def _selects(client: Client, wanted: Optional[set[str]], count_ports: bool) -> t
     # Ports refer to their chassis by uuid.
     lookups = [where(Select("Chassis", (), ("_uuid",)), "name", name) for name in sorted(wanted)]
     uuids = [row["_uuid"] for row in all_rows(client, *lookups)]
-    of_ports = [where(BOUND, "chassis", ["uuid", uuid]) for uuid in uuids]
+    of_ports = [BOUND._replace(where=(("chassis", "==", ["uuid", uuid]), IS_NO_SENTINEL)) for uuid in uuids]
     return [of_uuid(CHASSIS, uuid) for uuid in uuids], [*of_ports, ADDITIONAL]
 
 

@@ -19,8 +19,10 @@ from ..._base.ovsdb.commit import commit
 from ..._base.ovsdb.poll import poll
 from ..._base.ovsdb.schema import Schema
 from ..command import nbctl, playbook
+from ..sentinels import IS_NO_SENTINEL, is_sentinel
 from ..tables.columns import DRAIN_KEY
 from ..tables.priorities import GatewayMember, arrange
+from .backend_states import dead_chassis
 from .gateway_networks import gateway_networks
 from .read import GLOBAL, HA_CHASSIS, HA_GROUPS, Row, by_uuid, candidates, native_rows, pairs
 from .running_chassis import running_chassis
@@ -31,7 +33,9 @@ _MEMBER = ("chassis_name", "priority", "external_ids")
 # The port bindings that gateway chassis carry: gateways of router ports, and external ports of switches.
 _KINDS = ("chassisredirect", "external")
 _CARRIED = [
-    Select("Port_Binding", (("type", "==", kind),), ("_uuid", "logical_port", "chassis", "ha_chassis_group"))
+    Select(
+        "Port_Binding", (("type", "==", kind), IS_NO_SENTINEL), ("_uuid", "logical_port", "chassis", "ha_chassis_group")
+    )
     for kind in _KINDS
 ]
 _CHASSIS = Select("Chassis", (), ("_uuid", "name"))
@@ -113,7 +117,8 @@ def move_gateways(
             _refuse_pinned(northbound, names)
         plan = _plan(northbound.schema, gateways, names, drain)
         contact = not check and (drain or bool(plan.changing))
-        running.update(running_chassis(northbound, southbound, _chassis(gateways), contact=contact))
+        maybe_running = _chassis(gateways).difference(dead_chassis(southbound).values())
+        running.update(running_chassis(northbound, southbound, maybe_running, contact=contact))
         if drain:
             _require_running(southbound, gateways, names, running)
         else:
@@ -160,7 +165,7 @@ def _read(client: Client, names: Collection[str]) -> list[Gateway]:
         all_members = by_uuid(rows[kind.member_table])
         for holder in rows[kind.table]:
             members = [all_members[uuid] for uuid in holder[kind.column]]
-            if any(member["chassis_name"] in names for member in members):
+            if any(member["chassis_name"] in names for member in members) and not is_sentinel(holder["name"]):
                 gateways.append(_gateway(client.schema, kind, holder, members))
     return sorted(gateways, key=lambda gateway: gateway.name)
 

@@ -20,6 +20,7 @@ from typing import Any, Callable, NamedTuple, Optional
 from ..._base.errors import Ambiguous, InvalidValue, NotFound
 from ..._base.ovsdb.client import MANY, Client, Select
 from ..._base.ovsdb.schema import is_uuid
+from ..sentinels import IS_NO_SENTINEL
 from .read import (
     GLOBAL,
     HA_CHASSIS,
@@ -242,7 +243,7 @@ def _by_names(client: Client, names: list[str]) -> list[Select]:
 def _by_filters(
     client: Client, switch: Optional[str], router: Optional[str], chassis: Optional[str], broken: str
 ) -> list[Select]:
-    conditions: list[tuple[str, str, Any]] = []
+    conditions: list[tuple[str, str, Any]] = [] if switch else [IS_NO_SENTINEL]
     if switch:
         conditions.append(("datapath", "==", ["uuid", datapath_uuid(client, "switch", switch)]))
     if router:

@@ -13,6 +13,7 @@ from ..._base.errors import Conflict
 from ..._base.ovsdb.client import Client, Select, guard_existence
 from ..._base.ovsdb.commit import commit
 from ..._base.text import few
+from ..sentinels import is_sentinel
 from .read import PRIVATE, Row, all_rows, native_rows, where
 from .running_chassis import running_chassis
 
@@ -86,7 +87,7 @@ def _read(client: Client, name: str) -> Remains:
         uuid = ["uuid", chassis[0]["_uuid"]]
         as_additional = _PORTS._replace(where=(("additional_chassis", "includes", uuid),))
         bound = all_rows(client, where(_PORTS, "chassis", uuid), as_additional)
-        remains.ports = sorted({row["logical_port"] for row in bound})
+        remains.ports = sorted({row["logical_port"] for row in bound if not is_sentinel(row["logical_port"])})
     if private:
         remains.rows["Chassis_Private"] = private
     if private and private[0]["nb_cfg_timestamp"]:

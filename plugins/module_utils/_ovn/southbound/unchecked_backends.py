@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Backends that no health check has reached yet.
 
-Since OVN 26.09 they are offline. Before, they had no status, and load balancers used them.
+Since OVN 26.09 they are offline. Before, they have no status, and load balancers use them unless we set them offline.
 """
 
 from __future__ import annotations
@@ -21,9 +21,7 @@ from .wait import synchronise
 
 OFFLINE = ("status", "==", "offline")
 _SCHEMA_OF_26_09 = (21, 13, 0)
-_NEVER_BOUND = Select(
-    "Service_Monitor", (OFFLINE, ("chassis_name", "==", ""), ("remote", "==", False)), ("logical_port", "ip", "port")
-)
+_NEVER_BOUND = Select("Service_Monitor", (OFFLINE, ("chassis_name", "==", "")), ("logical_port", "ip", "port"))
 _MONITORS = Select("Service_Monitor", (), ("_uuid", "logical_port", "ip", "port", "status"))
 
 
@@ -42,9 +40,12 @@ class CheckedBackend(NamedTuple):
 
 def never_started_backends(southbound: Client) -> set[CheckedBackend]:
     """Return each backend that is offline only because no chassis has had its port."""
-    if not backends_start_offline(southbound):
+    select = _NEVER_BOUND
+    if not southbound.schema.has(select.table, "chassis_name"):
         return set()
-    (monitors,) = native_rows(southbound, _NEVER_BOUND)
+    if southbound.schema.has(select.table, "remote"):  # those of other sites have no chassis here
+        select = select._replace(where=(*select.where, ("remote", "==", False)))
+    (monitors,) = native_rows(southbound, select)
     return {CheckedBackend(**monitor) for monitor in monitors}
 
 

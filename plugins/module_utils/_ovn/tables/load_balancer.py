@@ -8,6 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from ..pools import undrained_mappings
 from . import backends, syntax
 from .columns import EXTERNAL_IDS, OPTIONS
 from .declare import Attachment, Child, Children, Column, Entity, InvalidRow
@@ -113,6 +114,7 @@ LOAD_BALANCER = Entity(
             check=backends.port_mapping,
             key_check=backends.mapped_address,
             additions=(_ZONE,),
+            lasting=undrained_mappings,
         ),
         Column("selection_fields", "list", choices=SELECTION_FIELDS, later={"ipv6_src": "25.03", "ipv6_dst": "25.03"}),
         replace(OPTIONS, keys=BALANCER),

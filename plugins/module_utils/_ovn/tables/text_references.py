@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from typing import Any, Callable
 
 from .. import marks
+from ..pools import PortMapping
 from .declare import Ref
 
 
@@ -24,8 +25,8 @@ def _list(text: str) -> list[str]:
     return [name.strip() for name in text.split(",")]
 
 
-def _before_colon(text: str) -> list[str]:
-    return [text.partition(":")[0]]
+def _mapped_port(text: str) -> list[str]:
+    return [PortMapping.parse(text).port]
 
 
 @dataclass(frozen=True)
@@ -100,7 +101,7 @@ TEXT_REFERENCES: Mapping[str, tuple[TextReference, ...]] = {
     "BFD": (TextReference("logical_port", _ROUTER_PORT, vital_since="24.09"),),
     "Copp": (TextReference("meters", _METER),),
     "Forwarding_Group": (TextReference("child_port", _SWITCH_PORT),),
-    "Load_Balancer": (TextReference("ip_port_mappings", _SWITCH_PORT, _before_colon),),
+    "Load_Balancer": (TextReference("ip_port_mappings", _SWITCH_PORT, _mapped_port),),
     "Logical_Router_Policy": (TextReference("jump_chain", Ref("Logical_Router_Policy", "chain")),),
     "Logical_Router_Port": (
         TextReference("peer", _ROUTER_PORT, unless_marked=marks.PEER),

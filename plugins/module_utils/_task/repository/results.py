@@ -73,10 +73,12 @@ class ExpectationResults(NamedTuple):
 
     :param ports: the ports that the allowed connections need.
     :param unaffected: the positions of the expectations that were only simulated, as the change does not concern them.
+    :param waiting_for: the disabled and drained ports, if some expectations are only met once these are back.
     """
 
     ports: list[str]
     failures: list[FailedCheck]
+    waiting_for: list[str]
     unaffected: list[int]
     answered_by: str
     simulated_because: Optional[str]

@@ -19,6 +19,7 @@ from ..._base.text import few
 from ..._manage.effects.ineffective import unchanged_group_warnings
 from ..._manage.repository.plan import RepositoryPlan
 from ..._ovn.failover import ADD_THIRD_CHASSIS, stop_together
+from ..._ovn.sentinels import is_sentinel
 from ..._ovn.southbound.read import by_uuid, native_rows
 from ..module import southbound
 from .task import RepositoryTask
@@ -69,6 +70,7 @@ def lost_failovers(task: RepositoryTask, plan: RepositoryPlan) -> list[Diagnosti
 
 def _lost_failovers(client: Client, ports: set[str], router_ports: set[str]) -> Iterator[Diagnostic]:
     groups, members, chassis, bindings = native_rows(client, _GROUPS, _MEMBERS, _CHASSIS, _BOUND)
+    groups = [group for group in groups if not is_sentinel(group["name"])]
     names = {row["_uuid"]: row["name"] for row in chassis}
     chassis_of = {uuid: names.get(member["chassis"], "") for uuid, member in by_uuid(members).items()}
     still_used = {names[row["chassis"]] for row in bindings if row["logical_port"] not in ports}

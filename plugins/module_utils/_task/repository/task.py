@@ -25,6 +25,7 @@ from ..._base.diagnostic import Diagnostic
 from ..._base.errors import Conflict, InvalidValue, TaskError
 from ..._base.ovsdb.client import Client
 from ..._base.time_limit import limit_work
+from ..._manage.backends.join import hold_back_new_backends
 from ..._manage.effects.mac_bindings import delete_stale_bindings
 from ..._manage.network.allocation.allocate import AddressSpace, pinned_addresses
 from ..._manage.network.allocation.chassis import ChassisNetworks
@@ -45,6 +46,7 @@ from ..manage_network import chassis_of_site
 from ..module import southbound, southbound_queries
 from ..sandbox_change import PlannedChange
 from ..warning_module import warn
+from .out_of_service import out_of_service
 from .results import ExpectationResults, FailedCheck
 
 AUTOMATIC_ROLLBACK = "Automatic rollback"  # begins the comment in the journal
@@ -134,6 +136,11 @@ class RepositoryTask:
             return replace(self._request(document), run=run, backups=backups, **fields)
 
         plan = RepositoryWriter(self.client, partial(self._new_plan, request_for), documents, digests).write()
+        balancers: set[str] = set()
+        for change in plan.changes.values():
+            balancers.update(change.outcome.written.get("Load_Balancer", ()))
+        if balancers:
+            warn(self.module, hold_back_new_backends(self.client, partial(southbound, self.params), balancers))
         for owner, change in plan.changes.items():
             if change.record.backup_file:
                 self.backups(owner).remove_old(Path(change.record.backup_file))
@@ -165,15 +172,16 @@ class RepositoryTask:
         Those in the result `unaffected` are only simulated. Real packets decide what a simulation cannot tell.
         """
         everything = set(range(len(self._test_options["expectations"])))
+        change = PlannedChange(plan.staged.writes) if plan else None
         unaffected = set(self._unaffected(plan) if plan else self.params["unaffected"])
         checks = []
         if unaffected:
-            simulated = self._verify(plan, without=everything - unaffected, answer_by="simulation")["checks"]
+            simulated = self._verify(change, without=everything - unaffected, answer_by="simulation")["checks"]
             unaffected -= {check["expectation"] for check in simulated if check["verdict"] == "unknown"}
             checks = [check for check in simulated if check["expectation"] in unaffected]
         result: dict[str, Any] = {"checks": [], "answered_by": "packets", "simulated_because": None}
         if unaffected != everything:
-            result = self._verify(plan, without=unaffected)
+            result = self._verify(change, without=unaffected)
         checks += result["checks"]
         checks.sort(key=itemgetter("expectation"))
 
@@ -181,9 +189,19 @@ class RepositoryTask:
         for check in checks:
             if check["expect"] == "allow":
                 needed.update(filter(None, [check["sent_by"], *check["delivered_to"]]))
+        failures = [_failed(check) for check in checks if not check["passed"]]
+        waiting_for: list[str] = []
+        if failures and (outage := out_of_service(self.client)).operations:
+            in_service = PlannedChange([*(change.operations if change else ()), *outage.operations])
+            again = self._verify(in_service, without=everything - {failure.expectation for failure in failures})
+            unmet = {check["expectation"] for check in again["failures"]}
+            if any(failure.expectation not in unmet for failure in failures):
+                waiting_for = sorted(outage.ports)
+            failures = [failure for failure in failures if failure.expectation in unmet]
         return ExpectationResults(
             ports=sorted(needed),
-            failures=[_failed(check) for check in checks if not check["passed"]],
+            failures=failures,
+            waiting_for=waiting_for,
             unaffected=sorted(unaffected),
             answered_by=result["answered_by"],
             simulated_because=result["simulated_because"],
@@ -197,13 +215,13 @@ class RepositoryTask:
         self.restart_timeout(plan.staged)
         return unaffected_expectations(plan.staged, self._test_options["expectations"])
 
-    def _verify(self, plan: Optional[RepositoryPlan], without: Collection[int], **options: Any) -> dict[str, Any]:
+    def _verify(self, change: Optional[PlannedChange], without: Collection[int], **options: Any) -> dict[str, Any]:
         from ..expectations import verify_expectations
 
         tester = copy(self.module)
         tester.params = {**self._test_options, **options}
-        if plan:
-            tester.params["with"] = PlannedChange(plan.staged.writes)
+        if change:
+            tester.params["with"] = change
         self.restart_timeout(self.client)
         return verify_expectations(tester, without)
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Add the backends that ovn-northd has left out of the logical flows because they are offline.
+"""Add the backends that ovn-northd has left out of the logical flows because they are offline or drained.
 
 A backend comes back without any change to the network, so a proof must cover it.
 """
@@ -15,12 +15,14 @@ from typing import NamedTuple, Optional
 
 from ..._base.addresses import ips_of, split_endpoint
 from ..._base.ovsdb.client import Client, Select
+from ..._ovn.pools import POOL_COLUMNS, pools_of
 from ..._ovn.southbound.read import items, native_rows
 from .model import LogicalFlow, Model
 
 BACK_ONLINE = "^backend_is_back_online"  # a match with a variable can have any result
 _MONITORS = Select("Service_Monitor", (("status", "!=", "online"),), ("ip", "port", "status"))
 _BALANCERS = Select("Load_Balancer", (), ("vips",))
+_CHECKED = Select("Load_Balancer", (("health_check", "!=", ["set", []]),), POOL_COLUMNS)
 _STAGES = ("ls_in_lb", "lr_in_dnat")
 _SNAT_FLAGS = re.compile(r"flags\.\w+_snat_for_lb = 1; ")
 _NEW = re.compile(r"(?<!!)ct\.new")
@@ -45,9 +47,12 @@ class OfflineBackend(NamedTuple):
 
 
 def read_offline_backends(southbound: Client, northbound: Optional[Client]) -> list[OfflineBackend]:
-    """Return the backends that health checks have taken out of use."""
+    """Return the backends that health checks or drains have taken out of use."""
     (monitors,) = native_rows(southbound, _MONITORS)
     offline = {_endpoint(row["ip"], str(row["port"])) for row in monitors if row["status"]}
+    if northbound:
+        for pool in pools_of(native_rows(northbound, _CHECKED)[0]):
+            offline.update(_endpoint(backend.ip, str(backend.port)) for backend in pool.drained)
     if not offline:
         return []
     backends = []

@@ -12,8 +12,10 @@ from ipaddress import ip_address, ip_interface
 from typing import Any
 
 from ..._base.errors import GuardFailed, SchemaMismatch
+from ..._base.ovsdb.changes import Operation
 from ..._base.ovsdb.client import Client, Select, guard
 from ..._base.program.daemons import PATIENCE, Daemons
+from ..._ovn.sentinels import IS_SENTINEL
 from ..._ovn.southbound.read import native_rows
 from ..._ovn.southbound.vxlan import assume_vxlan
 from ..._ovn.southbound.wait import synchronise
@@ -23,6 +25,11 @@ _ROUTING = (
     Select("Logical_Router_Port", (), ("name", "networks")),
     Select("Logical_Router_Static_Route", (), ("nexthop",)),
 )
+_WITHOUT_SENTINELS: list[Operation] = [  # they carry no packets, but would need their chassis
+    {"op": "update", "table": "Logical_Switch_Port", "where": [IS_SENTINEL], "row": {"ha_chassis_group": ["set", []]}},
+    {"op": "delete", "table": "Logical_Switch", "where": [IS_SENTINEL]},
+    {"op": "delete", "table": "HA_Chassis_Group", "where": [IS_SENTINEL]},
+]
 _BINDINGS = Select("Port_Binding", (), ("logical_port", "datapath"))
 _NEXT_HOP = "0e:ff:ff:ff:ff:fe"
 # options of large sites, with which the daemons report later or not at all
@@ -124,6 +131,7 @@ class CompiledSite(SandboxServer):
         with self._daemons.explained(), closing(self.client("OVN_Northbound")) as northbound:
             mutation = ["options", "delete", ["set", list(_SLOW)]]
             northbound.transact([{"op": "mutate", "table": "NB_Global", "where": [], "mutations": [mutation]}])
+            northbound.transact(_WITHOUT_SENTINELS)
             self._daemons.start(self._folder, self._northd)
             # first, ovn-northd only writes the VLANs and addresses that it chooses into the Northbound
             for dummy in range(2):

@@ -188,21 +188,6 @@ def _describe_down_port(port: DownPort, unclaimed: dict[str, _UnclaimedInterface
     return port.reason.replace(f"iface-id={port.name}", f"iface-id={PLACEHOLDER}")
 
 
-def check_backends_have_started(report: HealthReport, site: CheckedSite) -> None:
-    """Report backends that have never started.
-
-    Before OVN 26.09 their load balancers use them, because only a backend's own chassis checks it.
-    """
-    unchecked = site.unchecked_backends.value
-    if unchecked is None or site.down_ports.value is None:
-        return
-    text = "a load balancer sends connections to this backend, which has never started, and they time out."
-    remedy = "Start it, or remove it from the load balancer."
-    for port in site.down_ports.value:
-        if port.name in unchecked and not port.is_bound:
-            report.warning("backend_never_started", About.PORTS, text, port.name, remedy=remedy)
-
-
 def check_address_conflicts(report: HealthReport, site: CheckedSite) -> None:
     """Report address conflicts as warnings, since some are intended."""
     conflicts = site.address_conflicts

@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple, Optional
 
 from ansible_collections.northbound.ovn.plugins.module_utils._base.diagnostic import Diagnostic
 from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.records import (
     DisabledLink,
     RouterHop,
+    ServedAddress,
     SubnetMtu,
     UnparsableRule,
 )
@@ -70,6 +71,7 @@ class ChassisRegistry(NamedTuple):
 
     :param rbac_blocks_routes: whether the release learns routes, but its access control does not let chassis write
         them.
+    :param chassis_behind: those with workloads behind each gateway port that has some.
     """
 
     chassis: list[RegisteredChassis]
@@ -79,6 +81,7 @@ class ChassisRegistry(NamedTuple):
     northd_version: str
     rbac_blocks_routes: bool
     single_gateways: list[SingleGateway]
+    chassis_behind: Mapping[str, Sequence[str]]
 
     @classmethod
     def parse(cls, result: Result) -> ChassisRegistry:
@@ -91,7 +94,15 @@ class ChassisRegistry(NamedTuple):
             northd_version=result.get("northd_version") or "",
             rbac_blocks_routes=result["learned_routes"] is False,
             single_gateways=[SingleGateway(**single) for single in result.get("single_gateways", ())],
+            chassis_behind=result.get("chassis_behind", {}),
         )
+
+    def counting_peers(self, port: str, peers: Iterable[str]) -> set[str]:
+        """Return those of a gateway chassis's BFD peers that keep a port active. Others belong to other groups."""
+        if port not in self.chassis_behind:
+            return set(peers)
+        gateways = [chassis.name for chassis in self.chassis if any(role.port == port for role in chassis.gateways)]
+        return set(peers).intersection([*gateways, *self.chassis_behind[port]])
 
     @property
     def own_chassis(self) -> list[RegisteredChassis]:
@@ -145,9 +156,19 @@ def parse_down_ports(result: Result) -> list[DownPort]:
     return [DownPort.parse(port) for port in result["ports"]]
 
 
-def parse_unchecked_backends(result: Result) -> set[str]:
-    """Return the logical ports of the rows of Service_Monitor without a status."""
-    return {monitor["logical_port"] for monitor in result["tables"]["Service_Monitor"]}
+class LoadBalancing(NamedTuple):
+    """The virtual addresses that have a health check or belong to a network.
+
+    :param watched: the chassis whose death ovn-watcher would notice.
+    """
+
+    addresses: list[ServedAddress]
+    watched: Sequence[str]
+
+    @classmethod
+    def parse(cls, result: Result) -> LoadBalancing:
+        """Read the result of the query."""
+        return cls([ServedAddress.parse(address) for address in result["addresses"]], result["watched"])
 
 
 class NorthboundChoices(NamedTuple):

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterator
 from ansible_collections.northbound.ovn.plugins.module_utils._deploy.cluster.status import quorum
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.failover import fatal_losses
 
+from .backends import backend_risks
 from .report import HealthReport, Severity
 from .risks import Loss, Risk
 from .server_results import WorkingServer
@@ -25,6 +26,7 @@ def check_redundancy(report: HealthReport, site: CheckedSite) -> None:
         *_remote_risks(site),
         *_daemon_risks(site),
         *_gateway_risks(site),
+        *backend_risks(site),
         *_if_only(site.ca_holders, Loss.CA),
         *_backup_risks(site),
     ]
@@ -99,7 +101,8 @@ def _gateway_risks(site: CheckedSite) -> Iterator[Risk]:
             sessions.setdefault(role.port, {})[chassis.name] = set(state.bfd_peers) - set(state.bfd_down)
 
     for port, of_port in sessions.items():
-        for name in fatal_losses(of_port):
+        counting = site.registry.value.counting_peers(port, set().union(*of_port.values()))
+        for name in fatal_losses({gateway: peers & counting for gateway, peers in of_port.items()}):
             yield Risk(hosts[name], Loss.GATEWAY, site.gateway_titles.get(port, port))
 
 

@@ -45,6 +45,7 @@ class About(Enum):
     HOSTS = "hosts"
     INTERFACES = "interfaces"
     KUBERNETES = "kubernetes"
+    LOAD_BALANCERS = "load balancers"
     MTU = "mtu"
     OVN_IC = "ovn-ic"
     OVN_NORTHD = "ovn-northd"

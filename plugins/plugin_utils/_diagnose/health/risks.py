@@ -20,6 +20,7 @@ class Loss(Enum):
     CHASSIS = "chassis"
     RELAY = "relay"
     GATEWAY = "gateway"
+    BACKENDS = "backends"
     CA = "ca"
     BACKUP = "backup"
 
@@ -42,6 +43,10 @@ _CONSEQUENCES = {
     Loss.CHASSIS: "leaves {subjects} without a Southbound server. Check ovn_sb_remotes, and run deploy.",
     Loss.RELAY: "leaves no Southbound relay.",
     Loss.GATEWAY: "stops {subjects}. A router needs two gateway chassis, and BFD to a third chassis.",
+    Loss.BACKENDS: (
+        "loses a share of the connections to {subjects} until you drain or remove its backends. To do without that, "
+        "a load balancer needs a health check, three chassis, and ovn-watcher on another host."
+    ),
     Loss.CA: "loses the CA, unless you have saved /etc/ovn/pki. By default, every central host has a copy.",
     Loss.BACKUP: "loses the recent backups, unless you have saved them, as with backup -e ovn_backup_fetch=DIR.",
 }

@@ -37,7 +37,7 @@ _DATABASES = {
     "ovn_central": ["OVN_Northbound", "OVN_Southbound"],
     "ovn_interconnect": ["OVN_IC_Northbound", "OVN_IC_Southbound"],
 }
-_QUERIES = ("ports", "unchecked", "disabled", "networks", "advertised", "addresses", "hops", "rules", "subnets")
+_QUERIES = ("ports", "backends", "disabled", "networks", "advertised", "addresses", "hops", "rules", "subnets")
 _SECONDS_OF_UNIT = {"": 1, "s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 _READER_FACTOR = 3  # the host that reads the databases also waits for ovn-northd, and for late chassis
 
@@ -137,6 +137,8 @@ class HostRounds:
             wanted["backups"] = {"directory": directory, "seconds": self._seconds("ovn_health_backup_age")}
         if self._is_in("ovn_central") and self._settings.get("ovn_databases_mode") == "active-backup":
             wanted["pacemaker"] = {}
+        if self._is_in("ovn_central"):
+            wanted["watcher"] = {}
         return wanted
 
     def _of_chassis(self) -> Observations:

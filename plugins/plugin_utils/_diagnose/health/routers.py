@@ -70,7 +70,7 @@ def check_failover(report: HealthReport, site: CheckedSite) -> None:
             bfd_peers.setdefault(role.port, set()).update(state.bfd_peers if state else ())
 
     for port, names in gateways.items():
-        if stop_together(names, bfd_peers[port]):
+        if stop_together(names, registry.counting_peers(port, bfd_peers[port])):
             text = (
                 f"it stops if either {' or '.join(sorted(names))} fails, because they have BFD sessions only with "
                 f"each other; {ADD_THIRD_CHASSIS}."

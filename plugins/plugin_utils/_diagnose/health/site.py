@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.plugins.plugin_utils._ovn.booleans impor
 from .host_results import CertificateState, ChassisState, DaemonInfo, KubernetesService, SpeakerState, parse_hop_replies
 from .query_results import (
     ChassisRegistry,
+    LoadBalancing,
     NorthboundChoices,
     ProviderNetworks,
     SubnetSettings,
@@ -25,7 +26,6 @@ from .query_results import (
     parse_down_ports,
     parse_next_hops,
     parse_relay_nb_cfg,
-    parse_unchecked_backends,
     parse_unparsable_rules,
 )
 from .server_results import DatabaseServers, PacemakerState, ServerFault, parse_backup_files
@@ -180,7 +180,8 @@ class CheckedSite:
         )
         self.choices = self._query("disabled", "tables", NorthboundChoices.parse)
         self.provider_networks = self._query("networks", "tables", ProviderNetworks.parse)
-        self.unchecked_backends = self._query("unchecked", "tables", parse_unchecked_backends)
+        self.load_balancing = self._query("backends", "addresses", LoadBalancing.parse)
+        self.watchers: TaskResults[bool] = self._results("watcher", inventory.central, "running", itemgetter("running"))
         self.address_conflicts = self._query("addresses", "conflicts", parse_address_conflicts)
         self.next_hops = self._query("hops", "hops", parse_next_hops)
         self.uplinks = self._results("uplinks", inventory.chassis, "replies", parse_hop_replies)

@@ -20,7 +20,7 @@ def check_queries_succeeded(report: HealthReport, site: CheckedSite) -> None:
         report.unknown.append(f"{unchecked}, because the databases do not work")
     elif site.databases and site.responding_central_host is None:
         report.unknown.append(f"{unchecked}, because no central host has read both databases")
-    for query in (site.registry, site.down_ports, site.choices, site.provider_networks, site.unchecked_backends):
+    for query in (site.registry, site.down_ports, site.choices, site.provider_networks, site.load_balancing):
         if query.failure:
             report.problem(
                 "southbound_not_checked",

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from . import (
     access,
+    backends,
     bgp,
     certificates,
     chassis,
@@ -94,7 +95,9 @@ STEPS = (
     ports.check_some_workload_is_attached,
     ports.check_workloads_have_ports,
     ports.check_port_bindings,
-    ports.check_backends_have_started,
+    backends.check_balancers,
+    backends.check_drained_backends,
+    backends.check_watchers,
     next_hops.check_next_hops,
     rules.check_rules_can_be_parsed,
     rules.check_port_groups,

@@ -198,7 +198,7 @@ class Overview:
             kind = FixedText(_NAT[row["type"]] + (", for some packets" if row["conditional"] else ""))
             rows.append(([row["external_ip"]], [kind], [row["router"]], [_target(row["logical_ip"], row["workload"])]))
         for row in self.result["load_balancers"]:
-            backends = [_target(backend["address"], backend["workload"]) for backend in row["backends"]]
+            backends = [_backend(backend) for backend in row["backends"]]
             address = f"{row['vip']} {row['protocol']}" if row["protocol"] else row["vip"]
             names = [row["name"], *_further_names(row)]
             kind = FixedText("forward" if row["forward"] else "load balancer")
@@ -280,6 +280,12 @@ class Overview:
 
 def _target(address: str, workload: str | None) -> str:
     return f"{workload} ({address})" if workload else address
+
+
+def _backend(backend: Row) -> str:
+    target = _target(backend["address"], backend["workload"])
+    state = backend.get("state", "unchecked")
+    return target if state in ("unchecked", "unknown") else f"{target}: {state}"
 
 
 def _further_names(row: Row) -> list[str]:

@@ -31,7 +31,8 @@ def drain_answer(run: Result, pattern: str, drained: Result, bindings: Sequence[
     operation = OperationRun(**run)
     chassis = listed(result["item"] for result in bindings)
     steps = [f"After the maintenance: {playbook_command('undrain_chassis', *extra_vars(ovn_host=pattern))}"]
-    if not drained["gateways"]:
+    backends = drained.get("backends", {})
+    if not drained["gateways"] and "drained" not in backends.values():
         verdict = f"{chassis}: no gateway to drain. Nothing was changed."
         steps = []
     elif not drained["changed"]:
@@ -47,17 +48,31 @@ def drain_answer(run: Result, pattern: str, drained: Result, bindings: Sequence[
         workloads = sorted(ports.difference(drained["carriers"]))
         if workloads:
             lines.append(f"Workloads on {result['item']}, which only their manager can move: {', '.join(workloads)}")
-    return [*lines, *steps]
+    return [*lines, *_backend_lines(pattern, backends), *steps]
+
+
+def _backend_lines(pattern: str, backends: Mapping[str, str]) -> list[str]:
+    lines = []
+    if drained := [port for port, state in backends.items() if state == "drained"]:
+        lines.append(f"Drained backends, which get no new connections: {listed(drained)}")
+    if serving := [port for port, state in backends.items() if state == "serving"]:
+        command = playbook_command("drain_chassis", *extra_vars(ovn_host=pattern, ovn_drain_chassis_backends="true"))
+        lines.append(f"Load balancers still use {listed(serving)}. To drain them too: {command}")
+    return lines
 
 
 def undrain_answer(run: Result, chassis: Sequence[str], undrained: Result) -> list[str]:
     """Tell where the gateways are, by the result of chassis_drain."""
     carriers = _carrier_lines(undrained["carriers"])
+    if undrained.get("backends"):
+        carriers.append(
+            f"Backends that serve again once they pass their health checks: {listed(undrained['backends'])}"
+        )
     if not undrained["changed"]:
         return [f"{listed(chassis)}: was not drained. Nothing was changed.", *carriers]
     if OperationRun(**run).check:
-        return [f"{listed(chassis)}: the gateway priorities would be restored.", *carriers, WITHOUT_CHECK]
-    return [f"{listed(chassis)}: the gateway priorities are restored.", *carriers, health_step()]
+        return [f"{listed(chassis)}: would be undrained.", *carriers, WITHOUT_CHECK]
+    return [f"{listed(chassis)}: undrained.", *carriers, health_step()]
 
 
 def _carrier_lines(carriers: Mapping[str, Optional[str]]) -> list[str]:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
-from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few_lines
+from ansible_collections.northbound.ovn.plugins.module_utils._base.text import few, few_lines
 from ansible_collections.northbound.ovn.plugins.module_utils._task.repository.results import (
     ExpectationResults,
     FailedCheck,
@@ -27,6 +27,13 @@ def tested_lines(result: Optional[ExpectationResults], expectations: int) -> lis
     """Return what a test that has passed rests on."""
     if result is None:
         return ["Nothing was tested: ovn_expectations is empty."]
+    lines = _met_lines(result, expectations)
+    if result.waiting_for:
+        lines.append(f"Some are only met once these disabled or drained ports are back: {few(result.waiting_for)}.")
+    return lines
+
+
+def _met_lines(result: ExpectationResults, expectations: int) -> list[str]:
     has_packets = result.answered_by == "packets" and not result.simulated_because
     if has_packets and (simulated := len(result.unaffected)):
         return [

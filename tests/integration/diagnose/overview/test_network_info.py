@@ -163,7 +163,7 @@ def test_neutron_and_incus(bench: Bench) -> None:
     assert [row["floating_ips"] for row in result["workloads"] if row["floating_ips"]] == [["172.24.4.181"]]
     assert [row["name"] for row in result["workloads"] if row["unfiltered"]] == ["open-1", "web-1.incus"]
     assert [row["backends"] for row in result["load_balancers"] if row["forward"]] == [
-        [{"address": "10.0.1.21:5432", "workload": "db-1"}]
+        [{"address": "10.0.1.21:5432", "workload": "db-1", "state": "unchecked"}]
     ]
     rules = [rule for group in result["acls"] if group["kind"] == "security_group" for rule in group["rules"]]
     assert all(rule["traffic"] for rule in rules)
@@ -221,7 +221,9 @@ def test_used_and_free_addresses(bench: Bench) -> None:
             not any(first <= host <= last for first, last in used) for host in ip_network(cidr["cidr"]).hosts()
         )
     assert _by(result["nat"], "workload", "router") == {"s": None}, "only a physical network connects s to the workload"
-    assert result["load_balancers"][0]["backends"] == [{"address": "10.0.0.3:80", "workload": "vm"}]
+    assert result["load_balancers"][0]["backends"] == [
+        {"address": "10.0.0.3:80", "workload": "vm", "state": "unchecked"}
+    ]
     assert [name for name, other_hosts in _by(result["subnets"], "other_hosts").items() if other_hosts] == [
         "a",
         "b",

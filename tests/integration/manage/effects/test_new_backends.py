@@ -20,7 +20,7 @@ import pytest
 from ansible_collections.northbound.ovn.plugins.module_utils._base.ovsdb.client import Client
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects import offline_backends
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects.offline_backends import wait_for_backends
-from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.ports import check_backends_have_started
+from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.backends import check_balancers
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.report import HealthReport
 from ansible_collections.northbound.ovn.plugins.plugin_utils._diagnose.health.site import CheckedSite
 from ansible_collections.northbound.ovn.tests.support.health import observed
@@ -156,9 +156,9 @@ def test_explanation_is_of_the_site_as_it_is(new_site: Site, answer_by: str) -> 
 
 
 def backends_that_health_names(site: Site) -> list[str]:
-    results = observed(site, "unchecked", "ports")
+    results = observed(site, "backends")
     report = HealthReport()
-    check_backends_have_started(report, CheckedSite({"c1": results}, {"ovn_central": ["c1"]}))
+    check_balancers(report, CheckedSite({"c1": results}, {"ovn_central": ["c1"]}))
     return sorted(str(finding.where) for finding in report.findings)
 
 

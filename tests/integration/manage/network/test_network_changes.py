@@ -297,7 +297,10 @@ GUARDED_EDITS: list[tuple[dict[str, Any], list[str], bool]] = [
 ]
 # Commands of ovn-nbctl, and the first line of the task that resets them. The line of a row can follow.
 MANUAL_CHANGES = [
-    ("lsp-set-enabled web-1 disabled", "~ Logical_Switch_Port web-1 in shop-web: enabled unset (was false)"),
+    (
+        "set Logical_Switch_Port web-1 tag_request=7",
+        "~ Logical_Switch_Port web-1 in shop-web: tag_request unset (was 7)",
+    ),
     ("lr-nat-del shop dnat_and_snat", "+ floating IP 192.0.2.20 of web-1"),
     ("lsp-set-port-security web-1", "~ workload web-1: port_security default (was false)"),
     ("clear Port_Group shop_sg_db ports", "~ workload db-1: groups db (was none)"),
@@ -451,8 +454,8 @@ def test_many_workloads_share_a_line(site: Networks) -> None:
     shared, *floating = run(site, network("vm", on_demand=True, floating_ip="auto"), check=True)["changes"]
     assert shared == "~ 29 workloads vm-[1:19], vm-[21:30]: on_demand true (was false)"
     assert [line.startswith("+ floating IP 192.0.2.") for line in floating] == [True] * 29
-    site.nb.ctl(*" -- ".join(f"lsp-set-enabled vm-{number} disabled" for number in range(1, 13)).split())
-    assert run(site, network("vm"))["changes"] == ["~ 12 Logical_Switch_Port rows vm-[1:12]: enabled unset (was false)"]
+    site.nb.ctl(*" -- ".join(f"set Logical_Switch_Port vm-{number} tag_request=7" for number in range(1, 13)).split())
+    assert run(site, network("vm"))["changes"] == ["~ 12 Logical_Switch_Port rows vm-[1:12]: tag_request unset (was 7)"]
 
 
 @pytest.mark.generated

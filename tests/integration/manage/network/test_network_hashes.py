@@ -130,11 +130,11 @@ def test_references_that_a_peer_has_written(site: Networks) -> None:
 
 
 def test_value_that_is_no_longer_managed_elsewhere(site: Networks) -> None:
-    elsewhere = {"managed_elsewhere": ["Logical_Switch_Port.enabled"]}
+    elsewhere = {"managed_elsewhere": ["Logical_Switch_Port.tag_request"]}
     run(site, BANK)
-    site.nb.ctl("lsp-set-enabled", "db-1", "disabled")
+    site.nb.ctl("set", "Logical_Switch_Port", "db-1", "tag_request=7")
     assert row_lines(run(site, {**edited(BANK, {"workloads/web-3": WEB_3}), **elsewhere})) == []
-    assert row_lines(run(site, BANK)) == ["~ Logical_Switch_Port db-1 in shop-db: enabled unset (was false)"]
+    assert row_lines(run(site, BANK)) == ["~ Logical_Switch_Port db-1 in shop-db: tag_request unset (was 7)"]
 
 
 def test_hashes_are_invisible(site: Networks) -> None:

@@ -271,9 +271,9 @@ def test_sites_keep_their_own_backups(bench: Bench, site: Networks, directory: P
 def test_undo_names_later_changes(site: Networks) -> None:
     site.apply(shop())
     site.apply(shop(workloads={"db-1": None}))
-    site.nb.ctl("lsp-set-enabled", "web-1", "disabled", "--", "lr-nat-del", "shop", "dnat_and_snat")
+    site.nb.ctl("set", "Logical_Switch_Port", "web-1", "tag_request=7", "--", "lr-nat-del", "shop", "dnat_and_snat")
     (warning,) = warning_texts(site.undo("shop"))
-    assert "enabled of Logical_Switch_Port web-1" in warning
+    assert "tag_request of Logical_Switch_Port web-1" in warning
     assert "the removal of NAT dnat_and_snat" in warning
     assert "db-1" not in warning
 

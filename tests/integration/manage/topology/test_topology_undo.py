@@ -53,7 +53,7 @@ def test_undo_only_goes_back(bench: Bench, shop: dict[str, Any]) -> None:
     ctl(
         bench.db,
         [
-            "set Logical_Switch_Port a external_ids:vm=1",
+            "set Logical_Switch_Port a external_ids:vm=1 enabled=true",
             "set Logical_Switch_Port b external_ids:vm=2 addresses=nonsense",
         ],
     )
@@ -203,9 +203,9 @@ def test_digest_refuses_another_change(bench: Bench, shop: dict[str, Any]) -> No
     )
     bench.refused("topology", {**task, "document": later, "digest": ""}, "digest: has no value")
     bench.refused("topology", {**task, "document": later, "digest": "1234"}, 'digest: "1234" is not valid')
-    ctl(bench.db, ["lsp-set-enabled b disabled"])
+    ctl(bench.db, ["set Logical_Switch_Port b tag_request=7"])
     bench.refused("topology", {**task, "document": later, "batch": 1}, "1 created, 2 changed, 0 removed")
-    ctl(bench.db, ["clear Logical_Switch_Port b enabled", "set Logical_Switch_Port a up=true external_ids:vm=1"])
+    ctl(bench.db, ["clear Logical_Switch_Port b tag_request", "set Logical_Switch_Port a up=true external_ids:vm=1"])
     later["logical_switches"][0]["ports"].reverse()
     assert [apply(bench, task, later)["changed"] for dummy in range(2)] == [True, False]
     assert len(list(Path(shop["backup_dir"]).glob("*/*"))) == 2

@@ -361,22 +361,32 @@ def test_mac_aging(threshold: str, version: str, chassis: list[str], severity: s
     assert named == ({severity: ["edge"]} if severity else {})
 
 
+def _balancer(*members: tuple[str, str], **changes: Any) -> Row:
+    """Return the result of the query for a load balancer that uses these ports, each with its chassis."""
+    used = [{"name": name, "chassis": chassis, "is_used": True, "is_accused": False} for name, chassis in members]
+    address = {"balancer": "www", "is_of_network": True, "is_checked": True, "members": used, "drained": []}
+    return {"addresses": [{**address, **changes}], "watched": []}
+
+
 def test_backend_that_has_never_started() -> None:
-    """web-2 is no backend, and a chassis has web-3, so its first check is about to be sent."""
     hosts = site()
-    put(
-        hosts,
-        "c1.ports.ports",
-        [PORT, {**PORT, "logical_port": "web-2"}, {**PORT, "logical_port": "web-3", "chassis": "h1"}],
-    )
-    put(
-        hosts,
-        "c1.unchecked",
-        {"tables": {"Service_Monitor": [{"logical_port": name} for name in ("web-1", "web-3", "web-4")]}},
-    )
+    put(hosts, "c1.backends", _balancer(("web-1", ""), ("web-2", "h1"), is_of_network=False))
     assert [warning["where"] for warning in report(hosts)["warnings"] if "load balancer" in warning["text"]] == [
         ["web-1"]
     ]
+    put(hosts, "c1.backends", _balancer(("web-1", ""), ("web-2", "")))
+    assert problems(hosts) == [], "it is not in service yet"
+    put(hosts, "c1.backends", _balancer(("web-1", ""), ("web-2", "h1")))
+    (text,) = problems(hosts)
+    assert "web-1 is not running" in text
+
+
+def test_backend_on_a_lost_host_that_nobody_watches() -> None:
+    hosts = site()
+    put(hosts, "c1.backends", _balancer(("web-1", "h1"), ("web-2", "h2")))
+    assert {risk["host"] for risk in report(hosts)["risks"] if risk["loses"] == "backends"} == {"h1", "h2"}
+    hosts["h2"] = {"daemons": {"unreachable": True, "msg": "timed out"}}
+    assert any("web-2 is on h2, which does not respond" in text for text in problems(hosts))
 
 
 def test_drained_chassis() -> None:
@@ -1352,6 +1362,16 @@ def test_failover_needs_a_third_bfd_peer(others: list[str]) -> None:
     put(hosts, "h1.controller.chassis.bfd_peers", ["h2", *others])
     put(hosts, "h2.controller.chassis.bfd_peers", ["h1", *others])
     assert ("it stops if either h1 or h2 fails" in str(report(hosts)["warnings"])) is not bool(others)
+
+
+def test_bfd_peer_of_another_group_keeps_no_gateway_active() -> None:
+    hosts = site()
+    put(hosts, "h1.controller.chassis.bfd_peers", ["h2", "h3"])
+    put(hosts, "h2.controller.chassis.bfd_peers", ["h1", "h3"])
+    ports = [port["port"] for port in hosts["c1"]["chassis"]["chassis"][0]["gateway_ports"]]
+    put(hosts, "c1.chassis.chassis_behind", {port: ["h1", "h2"] for port in ports})
+    assert "it stops if either h1 or h2 fails" in str(report(hosts)["warnings"])
+    assert {risk["host"] for risk in report(hosts)["risks"] if risk["loses"] == "gateway"} == {"h1", "h2"}
 
 
 def test_risks_of_a_cluster_that_has_lost_a_member() -> None:

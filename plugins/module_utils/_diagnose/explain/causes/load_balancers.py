@@ -50,6 +50,7 @@ def without_backend(path: ConnectionPath, trace: PacketTrace) -> Optional[Fault]
     text = f"The {balancer.title} has no {wanted} for {balancer.vip}."
     if backends:
         seen = f"Its health checks report no backend as online: {few(str(backend.backend) for backend in backends)}."
+        seen = " ".join([seen, *filter(None, (_why_unused(path, backend) for backend in backends[:FEW]))])
         remedy = f"Check the service on the backends, and ip_port_mappings: {_MODULE}."
     else:
         seen = "The address has no backends."
@@ -177,14 +178,27 @@ def backends_are_offline(path: ConnectionPath) -> Iterator[Fault]:
     """Yield a fault if health checks have removed some backends, but not all."""
     balancer = path.targets.balancer
     backends = path.targets.receivers
-    offline = [str(backend.backend) for backend in backends if backend.online is False]
-    if balancer and 0 < len(offline) < len(backends):
-        yield Fault(
-            Code.BACKEND_OFFLINE,
-            f"The load balancer {balancer.name} does not use {few(offline)}.",
-            "The health check reports the status offline.",
-            f"Check the service there, and ip_port_mappings: {_MODULE}.",
-        )
+    offline = [backend for backend in backends if backend.online is False]
+    if not balancer or not 0 < len(offline) < len(backends):
+        return
+    text = f"The load balancer {balancer.name} does not use {few(str(backend.backend) for backend in offline)}."
+    reasons = [_why_unused(path, backend) for backend in offline[:FEW]]
+    seen = " ".join(dict.fromkeys(reason or "The health check reports the status offline." for reason in reasons))
+    remedy = "Unless this is intended, end the drain, enable the port, or repair the host."
+    if not all(reasons):
+        remedy = f"Check the service there, and ip_port_mappings: {_MODULE}."
+    yield Fault(Code.BACKEND_OFFLINE, text, seen, remedy)
+
+
+def _why_unused(path: ConnectionPath, backend: Receiver) -> str:
+    """Return a sentence; empty if only the result of its health check is known."""
+    if backend.is_chassis_dead:
+        return f"The backend {backend.port} is on {backend.chassis}, which the other chassis cannot reach."
+    if backend.is_drained:
+        return f"The backend {backend.port} is drained."
+    if backend.port in path.disabled:
+        return f"The port {backend.port} is disabled."
+    return ""
 
 
 def backend_is_down(path: ConnectionPath) -> Iterator[Fault]:
@@ -228,4 +242,6 @@ def obstacle(path: ConnectionPath, receiver: Receiver) -> str:
         return f"its port {name} is disabled"
     if not receiver.chassis and receiver.owner["type"] != "localport":
         return f"its port {name} is bound to no chassis"
+    if receiver.is_chassis_dead:
+        return f"its port {name} is on {receiver.chassis}, which the other chassis cannot reach"
     return ""

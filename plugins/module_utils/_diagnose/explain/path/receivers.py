@@ -13,6 +13,7 @@ from ...._base.addresses import ips_of, is_address, split_endpoint
 from ...._base.ovsdb.client import Client, Select
 from ...._ovn.graph.ports import Network, Row
 from ...._ovn.graph.routers import read_router
+from ...._ovn.southbound.backend_states import dead_chassis
 from ...._ovn.southbound.read import items, native_rows, rows_of, where
 from ...._verify.trace.verdict import DELIVERED, UNRESOLVED
 from ..ends.internet import contains, is_internet, is_private
@@ -33,6 +34,8 @@ class Receiver:
     :param owner: the port binding with the address, if there is one; `port` is its parent if it is virtual.
     :param is_missing: whether no host can have the address.
     :param online: the result of a backend's health check.
+    :param is_drained: whether the backend is drained; it is not `online` then.
+    :param is_chassis_dead: whether the other chassis have lost their tunnels to that of the backend.
     :param backend: its entry in a load balancer.
     :param because: the route or policy, if the workload is only a next hop.
     """
@@ -45,6 +48,8 @@ class Receiver:
     is_missing: bool = False
     destination_port: Optional[int] = None
     online: Optional[bool] = None
+    is_drained: bool = False
+    is_chassis_dead: bool = False
     backend: Optional[str] = None
     because: str = ""
 
@@ -155,9 +160,22 @@ class _Search:
         canonical = ips_of([written])
         address = canonical[0] if canonical else written
         port = int(number) if number.isdecimal() else self._trace.packet.destination_port
-        online = self._is_online(written, port) if balancer.is_checked else None
         receiver = self._receiver(self.owners.anywhere(address), address)
-        return replace(receiver, destination_port=port, online=online, backend=backend)
+        is_dead = receiver.chassis in self._dead_chassis
+        receiver = replace(receiver, destination_port=port, backend=backend, is_chassis_dead=is_dead)
+        if written in balancer.drained:
+            return replace(receiver, online=False, is_drained=True)
+        if not balancer.is_checked:
+            return receiver
+        online = self._is_online(written, port)
+        choices = self._trace.balancing
+        if online is None and choices and backend not in choices[0].backends:  # a disabled port has no health check
+            online = False
+        return replace(receiver, online=online)
+
+    @cached_property
+    def _dead_chassis(self) -> set[str]:
+        return set(dead_chassis(self._southbound).values())
 
     def via(self, receivers: list[Receiver]) -> list[Receiver]:
         """Return the next hops in OVN that are not receivers themselves."""

@@ -5,19 +5,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import NamedTuple, Optional
 
 from ...._base.addresses import ips_of, split_endpoint
 from ...._base.ovsdb.client import Client, Select
 from ...._ovn.fault import Code, Fault
 from ...._ovn.graph.ports import Network, Row
+from ...._ovn.pools import POOL_COLUMNS, PortMapping
 from ...._ovn.relations import BALANCER_COLUMNS, load_balancers_of
 from ...._ovn.southbound.read import by_uuid, native_rows, rows_of
 from ..ends.cluster_names import MARK
 from .address_owners import AddressOwners
 from .trace import BackendChoice, PacketTrace, SentPacket
 
-_BALANCERS = Select("Load_Balancer", (), ("_uuid", "name", "vips", "protocol", "health_check", "external_ids"))
+_BALANCERS = Select("Load_Balancer", (), ("_uuid", *POOL_COLUMNS))
 _GROUPS = Select("Load_Balancer_Group", (), ("load_balancer",))
 _SWITCHES = Select("Logical_Switch", (), BALANCER_COLUMNS)
 _ROUTERS = Select("Logical_Router", (), BALANCER_COLUMNS)
@@ -42,6 +44,7 @@ class DestinationBalancer(NamedTuple):
     :param is_checked: whether it has health checks.
     :param is_attached: whether a switch or router on the path has it.
     :param mark: its Kubernetes object, such as `Service shop/web`; empty if it has none.
+    :param drained: the addresses of the drained backends.
     """
 
     name: str
@@ -51,6 +54,7 @@ class DestinationBalancer(NamedTuple):
     is_checked: bool
     is_attached: bool
     mark: str
+    drained: Collection[str] = ()
 
     @property
     def title(self) -> str:
@@ -145,6 +149,11 @@ def _balancer(row: Row, packet: SentPacket, is_attached: bool) -> DestinationBal
         is_checked=bool(row["health_check"]),
         is_attached=is_attached,
         mark=row["external_ids"].get(MARK, ""),
+        drained=[
+            key.strip("[]")
+            for key, text in row["ip_port_mappings"].items()
+            if PortMapping.parse(text).drain is not None
+        ],
     )
 
 

@@ -319,7 +319,7 @@ def _lost_services(old: GuestState, new: GuestState, served: Mapping[str, frozen
         yield Disruption("forwards", effect, is_lasting=False)
     elif left := [endpoint for endpoint in old.services if endpoint not in new.services]:
         effect = f"it is no longer a backend of {few(left)}, which can end its open connections"
-        yield Disruption("backend", effect, "drain it first", is_lasting=False)
+        yield Disruption("backend", effect, "drain it first with the backend module", is_lasting=False)
 
 
 def _lost(old: Texts, new: Texts) -> str:

@@ -16,6 +16,7 @@ from ...._base.text import printable
 from ...._ovn.network.records import Texts, Topic
 from ...._ovn.network.row_marks import subnet_marks
 from ...._ovn.network.rows import PORTS, SWITCHES, marked_by
+from ...._ovn.pools import BY_TASK, drains_in
 from ...._ovn.southbound.read import native_rows
 from ...topology.history.interruption import Interruption, is_excluded
 from ...topology.history.port_losses import port_losses
@@ -94,12 +95,15 @@ def _of_workloads(client: Client, site: _RunningSite, plan: TreePlan, rows: Plan
             remaining[old.name] = new_states.of(new)
     afterwards = Afterwards(remaining.values(), cache(site.tunnel_mtu))
 
+    drains = drains_in(row.values for row in before.rows.own("Load_Balancer"))
     for old in sorted(running, key=lambda workload: natural_order(workload.name)):
         host = hosts[old.port]
         state = remaining.get(old.name)
         port = state.port if state else ""
         its_disruptions = disruptions(old_states.of(old), state, host, afterwards) if state else [_REMOVED]
         for code, effect, remedy, is_lasting in its_disruptions:
+            if code in ("backend", "removed") and drains.get(old.port) == BY_TASK:
+                continue
             message = f"{effect}. To avoid this, {remedy}." if remedy else f"{effect}."
             yield Interruption(network, old.name, "".join(host[:1]), port, code, printable(message), is_lasting)
 

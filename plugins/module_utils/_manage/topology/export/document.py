@@ -14,6 +14,7 @@ from ...._base.errors import InvalidValue, NotFound
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import MANY_UUIDS, Client, Select
 from ...._ovn.marks import HASHES
+from ...._ovn.sentinels import IS_NO_SENTINEL
 from ...._ovn.tables.check_gaps import check_gaps
 from ...._ovn.tables.columns import JOURNAL_KEY, OWNER_KEY
 from ...._ovn.tables.declare import Column, Ref
@@ -156,6 +157,8 @@ class Export:
         """
         if table == "Copp":  # without the rows that hold the owners' hashes
             return [(("external_ids", "excludes", ["map", [[HASHES, "true"]]]),)]
+        if table in ("Logical_Switch", "HA_Chassis_Group"):  # ovn-watcher creates its rows again
+            return [(IS_NO_SENTINEL,)]
         if self._owner is None or table != _PORTS or len(self._also) > MANY_UUIDS:
             return [()]
         return [

@@ -14,6 +14,7 @@ from typing import Any, Optional
 
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import Client
+from ...._ovn.relations import is_workload_port
 from ...._ovn.tables.columns import DRAIN_KEY, OWNER_KEY
 from ...._ovn.tables.declare import Column
 from ...rows.desired import Desired
@@ -97,6 +98,8 @@ class _Backup(Export):
     ) -> Optional[Document]:
         if kind.inline:
             return super()._row(kind, uuid, _without_drain(kind, values), branch, alike)
+        if is_workload_port(kind.entity.table, values):
+            values = {**values, "enabled": self._enabled_to_restore(uuid, values["enabled"])}
         if self._is_theirs(kind, uuid, values):
             shown = super()._row(kind, uuid, values, branch, alike)
             if uuid not in self.borrowed:
@@ -111,6 +114,17 @@ class _Backup(Export):
         if uuid in self.borrowed:  # a shared row, which `exact` does not reset
             shown.update(self._earlier(kind, uuid, values))
         return shown
+
+    def _enabled_to_restore(self, uuid: str, enabled: Optional[bool]) -> Optional[bool]:
+        """Return `enabled` of a workload's port; `None` if a rollback must leave it to the operator."""
+        change = self._changes.get(uuid)
+        if change is None:
+            return None
+        if change.after is None:
+            return enabled
+        if "enabled" in change.after:
+            return enabled is not False
+        return None
 
     def _values_after(self, uuid: str) -> Values:
         """Return the columns that the change writes into a row."""

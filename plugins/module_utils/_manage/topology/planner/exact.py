@@ -11,9 +11,11 @@ from dataclasses import dataclass, replace
 from itertools import product
 from typing import Any, NamedTuple
 
+from ...._base.diagnostic import Diagnostic
 from ...._base.errors import InvalidValue
 from ...._base.ovsdb.changes import uuids_in
 from ...._base.ovsdb.client import Client
+from ...._ovn.relations import is_workload_port
 from ...._ovn.tables.columns import OWNER_KEY
 from ...._ovn.tables.declare import Column, Ref
 from ...rows.compare import RowComparison
@@ -99,6 +101,8 @@ class ExactState:
         if table is None:
             table = self._tables[node.kind] = self._table(node.kind)
         created = _as_created(node)
+        if row.values.get("enabled") is False and _keeps_enabled(node, row):
+            self._current.warnings.append(_still_disabled(node.label))
         if node.settled and {**table.blank, **as_stored(node, created, self._current, self._owner)} == row.values:
             return
         columns = self._columns(node, row, table, created)
@@ -150,6 +154,8 @@ class ExactState:
         for name, column, empty, clearing in table.columns:
             actual = row.values[name]
             if name in table.whole or (actual == empty and name not in created):
+                continue
+            if name == "enabled" and _keeps_enabled(node, row):
                 continue
             if isinstance(actual, dict):
                 columns[name] = self._map(node, column, created.get(name, {}), actual, table.keys.get(name, set()))
@@ -238,6 +244,16 @@ class ExactState:
         columns = self._columns(node, row, self._table(node.kind), _as_created(node))
         desired = replace(node.desired, columns=columns, cleared=frozenset())
         return RowComparison(self._current, self._client.schema).holds(desired, row)
+
+
+def _keeps_enabled(node: Node, row: StoredRow) -> bool:
+    """Whether a row is a workload's port, which an operator disables during an incident. An omission opens nothing."""
+    return is_workload_port(node.kind.entity.table, row.values) and "enabled" not in node.desired.columns
+
+
+def _still_disabled(port: str) -> Diagnostic:
+    remedy = "to reconnect it, run the logical_switch_port module with enabled: true"
+    return Diagnostic("port_disabled", port, "the port stays disabled, so its workload has no network", remedy)
 
 
 def _as_created(node: Node) -> Values:
