@@ -36,6 +36,11 @@ def test_network_and_undo_keep_a_port_disabled(site, directory):
     assert is_enabled(site, "web-1"), "the backup is from the time of the incident"
 
 
+def test_disabled_workload_is_removed_without_confirmation(site):
+    site.task("logical_switch_port", name="web-1", enabled=False)
+    assert site.task("network", **pool_network("web-2", "web-3"))["changed"]
+
+
 def test_single_table_task_names_the_owner_that_resets_its_change(site):
     result = site.task("load_balancer", name="shop-website", selection_fields=["ip_src"])
     assert "row_has_owner" in warning_codes(result)

@@ -76,7 +76,7 @@ def _of_workloads(client: Client, site: _RunningSite, plan: TreePlan, rows: Plan
     network = str(plan.ownership.owner)
     if not _has_subnets(client, network):
         return
-    (ports,) = native_rows(client, Select(PORTS, (("type", "==", ""), *marked_by(network)), ("name", "up")))
+    (ports,) = native_rows(client, Select(PORTS, (("type", "==", ""), *marked_by(network)), ("name", "up", "enabled")))
     hosts = site.hosts({port["name"]: bool(port["up"]) for port in ports})
     if not hosts:
         return
@@ -96,13 +96,15 @@ def _of_workloads(client: Client, site: _RunningSite, plan: TreePlan, rows: Plan
     afterwards = Afterwards(remaining.values(), cache(site.tunnel_mtu))
 
     drains = drains_in(row.values for row in before.rows.own("Load_Balancer"))
+    out_of_service = {port for port, cause in drains.items() if cause == BY_TASK}
+    out_of_service.update(port["name"] for port in ports if port["enabled"] is False)
     for old in sorted(running, key=lambda workload: natural_order(workload.name)):
         host = hosts[old.port]
         state = remaining.get(old.name)
         port = state.port if state else ""
         its_disruptions = disruptions(old_states.of(old), state, host, afterwards) if state else [_REMOVED]
         for code, effect, remedy, is_lasting in its_disruptions:
-            if code in ("backend", "removed") and drains.get(old.port) == BY_TASK:
+            if code in ("backend", "removed") and old.port in out_of_service:
                 continue
             message = f"{effect}. To avoid this, {remedy}." if remedy else f"{effect}."
             yield Interruption(network, old.name, "".join(host[:1]), port, code, printable(message), is_lasting)
