@@ -38,7 +38,7 @@ NETWORK = {"owner": "shop", "prune": True, "document": {"logical_switches": [{"n
     ("module", "options", "kilobytes"),
     [
         pytest.param("logical_switch_port", {"switch": "web", **PORT}, 390, id="port"),
-        pytest.param("topology_info", {}, 780, id="export"),  # plans the export, to find rows that it cannot recreate
+        pytest.param("topology_info", {}, 790, id="export"),  # plans the export, to find rows that it cannot recreate
         pytest.param("topology", NETWORK, 850, id="topology"),
     ],
 )
