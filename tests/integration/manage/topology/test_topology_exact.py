@@ -70,11 +70,11 @@ def shop_with(table: str, **options: Any) -> Document:
     "commands",
     [
         [
-            "lsp-set-enabled web-1 disabled",
+            "set Logical_Switch_Port web-1 tag_request=7",
             "lsp-set-addresses web-1 unknown",
             "set Logical_Switch_Port web-2 options:a=b",
         ],
-        ["lsp-set-enabled web-1 enabled"],
+        ["set Logical_Router_Port {Logical_Router_Port} enabled=true"],
         ["set NAT {NAT} gateway_port={Logical_Router_Port}"],
         [
             "--id=@a create ACL direction=to-lport priority=1 match=ip4 action=allow "
