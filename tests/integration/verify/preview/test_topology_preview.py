@@ -100,7 +100,7 @@ def test_changes(
 @pytest.mark.slow
 def test_exact_shows_what_a_reset_opens(site: Site) -> None:
     disabled = network()
-    disabled["logical_switches"][1]["ports"][0]["enabled"] = False
+    disabled["logical_routers"][0]["enabled"] = False
     apply(site, disabled)
     assert preview(site, network())["opened"] == []
     assert preview(site, network(), exact=True)["opened"]
