@@ -24,14 +24,14 @@
             __ovn_state: The databases are running, but the certificates of the lost hosts may still be valid.
             __ovn_others_continue: true
 
-- name: Let relays and chassis reject the lost hosts
+- name: Lock out the lost hosts on relays and chassis
   hosts: "{{ __ovn_staying[:1] + __ovn_southbound_clients | reject('in', __ovn_lost) | list if __ovn_lost else [] }}"
   strategy: ansible.builtin.linear
   become: true
   gather_facts: false
   vars_files: [../vars/hosts.yml, ../vars/backups.yml]
   tasks:
-    - name: Let relays and chassis reject the lost hosts
+    - name: Lock out the lost hosts on relays and chassis
       when: ovn_tls | default(true) | bool
       block:
         - name: Read the addresses of the hosts

@@ -106,7 +106,7 @@ def measure(site: PoolSite, chassis: int, ports: int) -> None:
 
     stamps = site.nb.stamp(), site.sb.stamp()
     with measured(f"idle for {IDLE_SECONDS} s", daemons):
-        time.sleep(IDLE_SECONDS)
+        time.sleep(IDLE_SECONDS)  # this time is what is measured
     print("writes while idle:", stamps != (site.nb.stamp(), site.sb.stamp()))
 
     site.accuse("hv1", "hv1")

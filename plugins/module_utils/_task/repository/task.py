@@ -189,15 +189,8 @@ class RepositoryTask:
         for check in checks:
             if check["expect"] == "allow":
                 needed.update(filter(None, [check["sent_by"], *check["delivered_to"]]))
-        failures = [_failed(check) for check in checks if not check["passed"]]
-        waiting_for: list[str] = []
-        if failures and (outage := out_of_service(self.client)).operations:
-            in_service = PlannedChange([*(change.operations if change else ()), *outage.operations])
-            again = self._verify(in_service, without=everything - {failure.expectation for failure in failures})
-            unmet = {check["expectation"] for check in again["failures"]}
-            if any(failure.expectation not in unmet for failure in failures):
-                waiting_for = sorted(outage.ports)
-            failures = [failure for failure in failures if failure.expectation in unmet]
+        failed = [_failed(check) for check in checks if not check["passed"]]
+        failures, waiting_for = self._retest_in_service(change, failed)
         return ExpectationResults(
             ports=sorted(needed),
             failures=failures,
@@ -206,6 +199,28 @@ class RepositoryTask:
             answered_by=result["answered_by"],
             simulated_because=result["simulated_because"],
         )
+
+    def _retest_in_service(
+        self, change: Optional[PlannedChange], failures: list[FailedCheck]
+    ) -> tuple[list[FailedCheck], list[str]]:
+        """Test failed expectations again, as if the disabled and drained ports were back.
+
+        Return the failures that remain, and these ports if they were the cause of another one.
+        """
+        if not failures:
+            return [], []
+        outage = out_of_service(self.client)
+        if not outage.operations:
+            return failures, []
+
+        planned = change.operations if change else []
+        others = set(range(len(self._test_options["expectations"]))) - {failure.expectation for failure in failures}
+        again = self._verify(PlannedChange([*planned, *outage.operations]), without=others)
+        unmet = {check["expectation"] for check in again["failures"]}
+        remaining = [failure for failure in failures if failure.expectation in unmet]
+        if len(remaining) == len(failures):
+            return failures, []
+        return remaining, sorted(outage.ports)
 
     def _unaffected(self, plan: RepositoryPlan) -> list[int]:
         from .unaffected import unaffected_expectations

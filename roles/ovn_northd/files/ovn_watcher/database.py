@@ -36,7 +36,7 @@ class Database:
             error, stream = ovs.stream.Stream.open_block(ovs.stream.Stream.open(remote))
             if not error:
                 break
-            time.sleep(_PAUSE)
+            time.sleep(_PAUSE)  # the server has not started yet
         self._connection = ovs.jsonrpc.Connection(stream)
 
     def subscribe(self, name: str, table: str, columns: Sequence[str], *where: Condition) -> None:
