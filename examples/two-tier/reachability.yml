@@ -34,6 +34,7 @@
           - name: the web servers cannot ping the database
             from: {switches: [web]}
             to: {switches: [db]}
+            protocol: icmp
             expect: deny
           - name: the web servers reach each other on port 80
             from: {switches: [web]}

@@ -14,7 +14,7 @@
       - {from: {groups: [web]}, to: {groups: [web]}, protocol: udp, destination_ports: [22], expect: deny}
       - {from: {groups: [web]}, to: {groups: [db]}, protocol: tcp, destination_ports: [5432], expect: allow}
       - {from: {groups: [web]}, to: {groups: [db]}, protocol: tcp, destination_ports: [22], expect: deny}
-      - {from: {groups: [web]}, to: {groups: [db]}, expect: deny}
+      - {from: {groups: [web]}, to: {groups: [db]}, protocol: icmp, expect: deny}
       - {from: {groups: [web]}, to: {load_balancers: [website, stream]}, expect: allow}
       - {from: {groups: [web]}, to: {floating_ips: [web-1, web-2]}, protocol: tcp, destination_ports: [80], expect: allow}
       - {from: {subnets: [db]}, to: {load_balancers: [website]}, expect: allow}

@@ -178,10 +178,12 @@ options:
         choices: [one, any]
         default: one
       protocol:
-        description: Protocol of the packet. V(icmp) is an echo request. V(ip) is a packet with only an IP header.
+        description:
+          - Protocol of the packet. V(icmp) is an echo request. V(ip) is a packet with only an IP header.
+          - By default, the test sends an echo request. V(deny) then also searches the logical flows for open TCP, UDP
+            and SCTP ports, and tests the ones that it finds.
         type: str
         choices: [tcp, udp, sctp, icmp, ip]
-        default: icmp
       destination_ports:
         description: Destination ports, or ranges such as V(8000-8010). Required for V(tcp), V(udp) and V(sctp). Each
           port is checked separately.
@@ -189,9 +191,8 @@ options:
         elements: raw
       ip_version:
         description:
-          - IP version to use for ports that have both IPv4 and IPv6 addresses. The default is IPv4.
-          - If the sender or destination is the internet, or is specified by a name from M(northbound.ovn.network),
-            V(deny) tests both versions by default.
+          - IP version to use for ports that have both IPv4 and IPv6 addresses. By default, V(deny) tests both, and
+            V(allow) prefers IPv4.
         type: int
         choices: [4, 6]
       gateway:

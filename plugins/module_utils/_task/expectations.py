@@ -44,7 +44,7 @@ EXPECTATION: dict[str, Any] = {
     "from": {"type": "dict", "required": True, "options": END},
     "to": {"type": "dict", "required": True, "options": {**END, **dict.fromkeys(SERVICES, LIST)}},
     "packets": {"type": "str", "choices": ["one", "any"], "default": "one"},
-    "protocol": {"type": "str", "choices": ["tcp", "udp", "sctp", "icmp", "ip"], "default": "icmp"},
+    "protocol": {"type": "str", "choices": ["tcp", "udp", "sctp", "icmp", "ip"]},
     "destination_ports": {"type": "list", "elements": "raw"},
     "ip_version": {"type": "int", "choices": [4, 6]},
     "gateway": {"type": "str"},

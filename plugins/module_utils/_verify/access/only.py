@@ -95,7 +95,7 @@ def _of_others(connections: list[Access], ports: set[str], addresses: AddressRan
 
 
 def _service(entry: Row, where: str) -> Optional[Service]:
-    """Return the service; `None` for all, since icmp is the default of `protocol`."""
+    """Return the service; `None` for all."""
     for option in ("gateway", "source", "source_mac"):
         if entry[option]:
             raise InvalidValue("describes a single packet", option=f"{where}.{option}", remedy="remove it")
@@ -107,7 +107,7 @@ def _service(entry: Row, where: str) -> Optional[Service]:
         return Service(entry["protocol"], ports)
     if ports:
         remedy = "set protocol to tcp, udp or sctp"
-        raise InvalidValue(f"{entry['protocol']} has no ports", option=f"{where}.destination_ports", remedy=remedy)
+        raise InvalidValue("needs a protocol with ports", option=f"{where}.destination_ports", remedy=remedy)
     return None
 
 

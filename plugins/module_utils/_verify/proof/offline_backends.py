@@ -20,6 +20,7 @@ from ..._ovn.southbound.read import items, native_rows
 from .model import LogicalFlow, Model
 
 BACK_ONLINE = "^backend_is_back_online"  # a match with a variable can have any result
+OPEN_WHEN_BACK_ONLINE = "a load balancer leads there as soon as an offline backend is back online"
 _MONITORS = Select("Service_Monitor", (("status", "!=", "online"),), ("ip", "port", "status"))
 _BALANCERS = Select("Load_Balancer", (), ("vips",))
 _CHECKED = Select("Load_Balancer", (("health_check", "!=", ["set", []]),), POOL_COLUMNS)

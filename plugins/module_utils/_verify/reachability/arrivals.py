@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from functools import reduce
 from ipaddress import ip_network
 from itertools import chain, product
 from typing import NamedTuple
 
 from ..._base.address_ranges import AddressRanges
-from ..._ovn.graph.ports import Network
+from ..._ovn.graph.ports import Network, Row
+from ..._ovn.southbound.read import items
 from ..proof.bdd import ALL, Sets
 from ..proof.conditions import PortNumbers
 from ..proof.header import row, stored
@@ -62,6 +64,31 @@ def _parts(model: Model, names: Iterable[str]) -> list[list[str]]:
 def to_addresses(addresses: AddressRanges) -> Packets:
     """Choose the packets that are sent to some addresses."""
     return lambda sets, version: in_subnets(sets, "dst", map(ip_network, addresses.of_version(version).cidrs()))
+
+
+def from_addresses(addresses: AddressRanges) -> Packets:
+    """Choose the packets that are sent from some addresses."""
+    return lambda sets, version: in_subnets(sets, "src", map(ip_network, addresses.of_version(version).cidrs()))
+
+
+def with_ports(sets: Sets, _version: int) -> int:
+    """Choose the packets of TCP, UDP and SCTP, except those to port 0."""
+    ported = sets.rows(row(stored("ip.proto"), number) for number in PROTOCOLS)
+    return sets.without(ported, sets.rows([row(stored("l4.dst"), 0)]))
+
+
+def all_of(*choices: Packets) -> Packets:
+    """Choose the packets that each of some choices has."""
+    return lambda sets, version: reduce(sets.both, [choose(sets, version) for choose in choices])
+
+
+def carriers(network: Network, port: Row) -> Iterable[str]:
+    """Return the ports that send and receive the packets of a port."""
+    if port["type"] == "virtual":
+        return [name for name in items(port["options"].get("virtual-parents")) if network.find(name)]
+    if port["type"] == "external":
+        return [other["logical_port"] for other in network.members(port["datapath"]) if other["type"] == "localnet"]
+    return [port["logical_port"]]
 
 
 class Service(NamedTuple):

@@ -17,11 +17,10 @@ from ..._base.errors import InvalidValue, NotFound
 from ..._base.text import few
 from ..._ovn.graph.names import INTERNET
 from ..._ovn.graph.ports import Network, Row
-from ..._ovn.southbound.read import items
 from ..proof.bdd import NOTHING, TooLarge
 from ..proof.chassis import dependent_flows
 from ..proof.model import OUTSIDE, LogicalFlow, Model
-from ..proof.offline_backends import BACK_ONLINE
+from ..proof.offline_backends import BACK_ONLINE, OPEN_WHEN_BACK_ONLINE
 from ..proof.question import Example, many_frames
 from ..proof.source import FlowSource
 from ..proof.translated_acls import REASON, TAG
@@ -31,7 +30,7 @@ from ..trace.parse import Output
 from ..trace.program import TraceFailed
 from ..trace.tracer import Traced, Tracer
 from ..trace.verdict import ANSWERED, DELIVERED, Verdict
-from .arrivals import Service, model_for, questions, to_addresses
+from .arrivals import Service, carriers, model_for, questions, to_addresses
 from .ends import SERVICES, Ends, chosen
 from .expect import Check
 from .needed_hosts import FOREIGN
@@ -42,11 +41,11 @@ UNKNOWN = "unknown"
 _TRIES = 12  # packets that ovn-trace checks
 _OWN_RULES = range(30_000, 65_535)  # the priorities of flows that let packets of OVN pass, whatever ACLs say
 # options that describe a single packet
-_ONE_PACKET = {"protocol": "icmp", "destination_ports": None, "gateway": None, "source": None, "source_mac": None}
+_ONE_PACKET = ("protocol", "destination_ports", "gateway", "source", "source_mac")
 
 # Why it is not certain whether a flow lets a packet pass, by a part of its match and actions. The first one counts.
 _REASONS = (
-    (re.compile(re.escape(BACK_ONLINE)), "a load balancer leads there as soon as an offline backend is back online"),
+    (re.compile(re.escape(BACK_ONLINE)), OPEN_WHEN_BACK_ONLINE),
     (re.compile(rf"\^{TAG}"), REASON),
     (
         re.compile(r"get_(?:arp|nd)\("),
@@ -109,8 +108,8 @@ def check_options(entry: Row, where: str, state: str) -> None:
             option=f"{where}.expect",
             remedy="test a single packet to prove that packets arrive",
         )
-    for name, default in _ONE_PACKET.items():
-        if entry.get(name, default) not in (default, []):
+    for name in _ONE_PACKET:
+        if entry.get(name):
             raise InvalidValue(
                 "describes a single packet", option=f"{where}.{name}", remedy="remove it, or remove packets=any"
             )
@@ -184,7 +183,7 @@ def _next_hop_to_internet(
         addresses = [address.ip for address in network.addresses(port) if address.ip]
         is_next_hop = port["type"] in ("", "virtual") and any(address in hops for address in addresses)
         if is_next_hop or port["type"] in FOREIGN:
-            names.update(_carriers(network, port))
+            names.update(carriers(network, port))
             own += addresses
     receivers = names - uplinks
     if not receivers:
@@ -200,8 +199,8 @@ def _next_hop_to_internet(
 def is_isolated(source: FlowSource, network: Network, check: Check, deadline: float) -> bool:
     """Return whether it is proven that no packet like that of a check reaches its target, by any address."""
     request = check.request
-    senders = set(_carriers(network, network.port(request.sender, "from")))
-    receivers = set(_carriers(network, network.port(check.target or "", "to")))
+    senders = set(carriers(network, network.port(request.sender, "from")))
+    receivers = set(carriers(network, network.port(check.target or "", "to")))
     service = Service(request.protocol, [request.destination_port] if request.destination_port else [])
     versions = [request.ip_version] if request.ip_version else [4, 6]
     model = model_for(source, network, senders, receivers)
@@ -282,17 +281,8 @@ def _ports(ends: Ends, lists: dict[str, list[str]], where: str) -> set[str]:
         rows += owners
     names: set[str] = set()
     for row in rows:
-        names.update(_carriers(network, row))
+        names.update(carriers(network, row))
     return names
-
-
-def _carriers(network: Network, row: Row) -> Iterable[str]:
-    """Return the ports that send and receive the packets of a port."""
-    if row["type"] == "virtual":
-        return [name for name in items(row["options"].get("virtual-parents")) if network.find(name)]
-    if row["type"] == "external":
-        return [other["logical_port"] for other in network.members(row["datapath"]) if other["type"] == "localnet"]
-    return [row["logical_port"]]
 
 
 def _label(lists: Mapping[str, list[str]]) -> str:

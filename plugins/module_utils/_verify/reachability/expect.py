@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
+from functools import cache
 from ipaddress import ip_address
 from itertools import product
 from typing import Any, NamedTuple, Optional
@@ -31,6 +32,17 @@ ONLY = "only"
 ANY = "any"  # the value of packets for expectations about all packets
 
 
+class ServicePort(NamedTuple):
+    """A protocol and its destination port, if it has ports."""
+
+    protocol: str
+    port: Optional[int] = None
+
+
+# Returns services that are open between the senders and the receivers of an expectation.
+FindOpen = Callable[[Row, list[End], list[End]], list[ServicePort]]
+
+
 class ConnectionNames(NamedTuple):
     """A connection as its expectation names it."""
 
@@ -50,6 +62,7 @@ class Check:
     :param backends: the addresses of the target, if the packet can get there through a load balancer. Its other
         backends do not count.
     :param no_path: the verdict and its reason, if no packet can be sent.
+    :param has_found_port: the expectation names no port, so messages must.
     """
 
     number: int
@@ -63,6 +76,7 @@ class Check:
     backends: tuple[str, ...] = ()
     no_path: Optional[Verdict] = None
     to_internet: bool = False
+    has_found_port: bool = False
 
     @property
     def connection(self) -> ConnectionNames:
@@ -80,13 +94,13 @@ class Check:
         """The receiver in a sentence, with the address that its name stands for."""
         request = self.request
         to = self.connection.to
-        if not self.words:
-            return to
-        if is_address(request.to or "") and request.to != to:
+        if self.has_found_port:
+            to += f" at {request.protocol} {self.connection.port}"
+        if self.words and is_address(request.to or "") and request.to != self.words.to:
             if request.destination_port == self.words.port:
                 return f"{to} ({request.to})"
             return f"{to} ({request.to} port {request.destination_port})"
-        if request.ip_version == 6 and not is_address(to):
+        if request.ip_version == 6 and not is_address(self.connection.to):
             return f"{to} (IPv6)"
         return to
 
@@ -109,7 +123,7 @@ def named(check: Check) -> Iterator[None]:
         raise
 
 
-def expand(ends: Ends, expectations: Mapping[int, Row]) -> list[list[Check]]:
+def expand(ends: Ends, expectations: Mapping[int, Row], find_open: FindOpen) -> list[list[Check]]:
     """Return the packets for each connection of all expectations.
 
     `deny` must hold for all of them, and `allow` for one.
@@ -122,7 +136,7 @@ def expand(ends: Ends, expectations: Mapping[int, Row]) -> list[list[Check]]:
         if entry.get("packets") == ANY:
             continue  # every_packet.py handles it
         try:
-            of_expectation = list(_connections(ends, entry, number))
+            of_expectation = list(_connections(ends, entry, number, find_open))
         except NotFound as e:
             if entry.get("name"):
                 e.add_context(entry["name"])
@@ -137,20 +151,23 @@ def expand(ends: Ends, expectations: Mapping[int, Row]) -> list[list[Check]]:
     return connections
 
 
-def _connections(ends: Ends, entry: Row, number: int) -> Iterator[list[Check]]:
+def _connections(ends: Ends, entry: Row, number: int, find_open: FindOpen) -> Iterator[list[Check]]:
     """Yield the packets for each sender, receiver, protocol and port of one expectation."""
     where = f"expectations[{number}]"
     senders = ends.of(entry["from"], f"{where}.from", entry.get("ip_version"), sending=True)
     receivers = ends.of(entry["to"], f"{where}.to", entry.get("ip_version"), sending=False)
+    hosts = [receiver for receiver in receivers if not receiver.balancer]
+    denies_all_services = entry["expect"] == DENY and not entry.get("protocol")
+    open_services = cache(lambda: find_open(entry, senders, hosts))
     for sender, receiver in product(senders, receivers):
         if _is_same(sender, receiver):
             continue
-        for protocol, port in _services(entry, receiver, where):
+        for service in _services(entry, receiver, where):
             request = Request(
                 sender.port or "",
                 receiver.address or receiver.port or receiver.name,
-                protocol,
-                destination_port=port,
+                service.protocol,
+                destination_port=service.port,
                 ip_version=entry.get("ip_version"),
                 source=entry.get("source") or sender.address,
                 source_mac=entry.get("source_mac"),
@@ -159,8 +176,13 @@ def _connections(ends: Ends, entry: Row, number: int) -> Iterator[list[Check]]:
             name = entry.get("name") or f"{where}: {entry['expect']}"
             check = Check(number, name, request, entry["expect"], _port_with_host(ends.network, receiver))
             packets = _packets(ends, check, sender, receiver)
-            if packets:
-                yield packets
+            if not packets:
+                continue
+            if denies_all_services and not receiver.balancer:
+                for protocol, port in open_services():
+                    found = replace(check, has_found_port=True).with_request(protocol=protocol, destination_port=port)
+                    packets += _packets(ends, found, sender, receiver)
+            yield [packet for packet in packets if not packet.no_path] or packets[:1]
 
 
 def _is_same(sender: End, receiver: End) -> bool:
@@ -181,30 +203,44 @@ def _packets(ends: Ends, check: Check, sender: End, receiver: End) -> list[Check
     """Return the packets of one connection."""
     with named(check):
         check.request.check()
-        checks = _in_words(ends, check, sender, receiver) if sender.name or receiver.name else [check]
+        if sender.name or receiver.name:
+            checks = _in_words(ends, check, sender, receiver)
+        else:
+            checks = _between_ports(ends.network, check)
     packets = []
     for each in checks:
         packets += with_each_address(ends.network, each)
     return packets
 
 
-def _services(entry: Row, receiver: End, where: str) -> list[tuple[str, Optional[int]]]:
+def _between_ports(network: Network, check: Check) -> list[Check]:
+    """Return the packets between ends that have OVN's names. `deny` also gets one with IPv6 if both have both."""
+    request = check.request
+    if check.expect != DENY or request.ip_version or request.source or is_address(request.to or ""):
+        return [check]
+    for port in (network.port(request.sender, "from"), network.port(request.to or "", "to")):
+        if not all(_routable(network.addresses(port), version) for version in (4, 6)):
+            return [check]
+    return [check, check.with_request(ip_version=6)]
+
+
+def _services(entry: Row, receiver: End, where: str) -> list[ServicePort]:
     """Return the protocols and ports to test. Those of a load balancer are the default for it."""
-    protocol = entry["protocol"]
+    protocol = entry.get("protocol") or "icmp"
     ports = _ports(entry.get("destination_ports"), f"{where}.destination_ports")
     if ports:
-        return [(protocol, port) for port in ports]
-    services: list[tuple[str, Optional[int]]] = []
+        return [ServicePort(protocol, port) for port in ports]
+    services = []
     for endpoint in receiver.service:
         if endpoint.port and protocol in PORTED:
-            services.append((protocol, endpoint.port))
+            services.append(ServicePort(protocol, endpoint.port))
         elif endpoint.port:
-            services.append((endpoint.protocol or protocol, endpoint.port))
+            services.append(ServicePort(endpoint.protocol or protocol, endpoint.port))
     if services:
         return list(dict.fromkeys(services))
     if protocol in PORTED:
         raise InvalidValue(f"missing; {protocol} needs at least one", option=f"{where}.destination_ports")
-    return [(protocol, None)]
+    return [ServicePort(protocol)]
 
 
 def _ports(given: Any, place: str) -> list[int]:

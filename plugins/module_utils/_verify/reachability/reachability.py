@@ -12,6 +12,7 @@ from typing import Any, NamedTuple, Optional
 
 from ..._base.addresses import host
 from ..._ovn.graph.ports import Network
+from ..proof.offline_backends import OPEN_WHEN_BACK_ONLINE, OfflineBackend, read_offline_backends
 from ..proof.source import FlowSource
 from ..trace.addressing import Request
 from ..trace.causes import BalancerBeyondSwitch, UnclaimedVirtualAddress
@@ -22,6 +23,7 @@ from .ends import Ends
 from .every_packet import PROVEN, Proof, check_options, is_isolated, prove, summary
 from .expect import ANY, DENY, Check, expand, named
 from .explanation import Explainer, allow_for_gateways
+from .open_services import OpenServices, reaches_offline_backend
 from .outcomes import Outcome, Simulation, Tools, combine, observe, simulate
 from .returned import is_returned
 from .rule import STOPPED, Observation
@@ -52,10 +54,10 @@ def check(
 
     with tools.tracer(state, member) as (network, tracer, complaints):
         ends = Ends(network, tools.network)
-        connections = expand(ends, expectations)
+        source = cache(lambda: FlowSource(tools.southbound))
+        connections = expand(ends, expectations, OpenServices(source, ends, tools.program.deadline).between)
         checks = [packet for packet in chain.from_iterable(connections) if not packet.no_path]
         simulations = [simulate(network, tracer, packet.request, bool(tools.observe)) for packet in checks]
-        source = cache(lambda: FlowSource(tools.southbound))
         proofs = []
         if to_prove:
             proofs = prove(source(), ends, tracer, to_prove, tools.program.deadline)
@@ -65,6 +67,11 @@ def check(
     explainer = Explainer(tools.southbound, network, tools.knows_learned)
     of_packets = (_result(network, explainer, *packet) for packet in zip(checks, simulations, observed))
     of_packets = (_or_proven(source, network, result, tools.program.deadline) for result in of_packets)
+    offline = read_offline_backends(network.southbound, network.northbound)
+    if offline:
+        of_packets = (
+            _if_back_online(source(), network, offline, result, tools.program.deadline) for result in of_packets
+        )
     results = [_decisive(connection, of_packets) for connection in connections]
     reports = _reports(explainer, ends, results, proofs)
     return reports, list(ends.left_out), complaints
@@ -100,6 +107,18 @@ def _or_proven(source: Callable[[], FlowSource], network: Network, result: _Resu
         return result
     verdict = Verdict(DROPPED, reason="it is proven that no such packet arrives, even through the physical network")
     return _Result(entry, Outcome(verdict, simulated_because=result.outcome.simulated_because), passed=True)
+
+
+def _if_back_online(
+    source: FlowSource, network: Network, offline: list[OfflineBackend], result: _Result, deadline: float
+) -> _Result:
+    """Fail `deny` if the packet is only stopped because a backend is offline or drained."""
+    entry = result.check
+    if entry.expect != DENY or not result.passed or result.sent is None:
+        return result
+    if not reaches_offline_backend(source, network, offline, entry, result.sent, deadline):
+        return result
+    return _Result(entry, Outcome(Verdict(UNKNOWN, reason=OPEN_WHEN_BACK_ONLINE)), passed=False)
 
 
 def _decisive(connection: Sequence[Check], of_packets: Iterator[_Result]) -> _Result:

@@ -108,7 +108,14 @@ def test_matrix(site: Site) -> None:
         expect("allow", WEB, {"addresses": ["10.3.0.100"]}, 80),
         expect("deny", {"ports": ["web-1"]}, {"addresses": ["2001:db8:ffff::1"]}),
         expect("allow", WEB, DB, 80, ip_version=6),
-        {"expect": "deny", "from": WEB, "to": {"ports": ["db-2"]}, "protocol": "udp", "destination_ports": [9]},
+        {
+            "expect": "deny",
+            "from": WEB,
+            "to": {"ports": ["db-2"]},
+            "protocol": "udp",
+            "destination_ports": [9],
+            "ip_version": 4,
+        },
     ]
     result = check(site, *matrix)
     # web has 2 ports, db too
@@ -149,7 +156,7 @@ def test_result_names_the_rule(site: Site) -> None:
 
 @pytest.mark.slow
 def test_fails_when_the_network_is_broken(site: Site) -> None:
-    matrix = [expect("allow", WEB, DB, 80), expect("deny", WEB, DB, 22)]
+    matrix = [expect("allow", WEB, DB, 80), expect("deny", WEB, DB, 22, ip_version=4)]
     assert check(site, *matrix)["total"] == 8
     nbctl(site, "acl-del db to-lport 1000 'tcp.dst == 22'", "acl-add db to-lport 5000 'ip4.dst == 10.2.0.12' drop")
     try:
@@ -253,7 +260,7 @@ def test_more_packets_than_states(site: Site, monkeypatch: pytest.MonkeyPatch) -
     monkeypatch.setattr(_program, "STATES", 7)
     nbctl(site, "acl-add web to-lport 1 'ip4.dst == 10.1.0.0/24' drop", "acl-add web from-lport 2 tcp allow-related")
     try:
-        assert check(site, expect("deny", DB, WEB, *range(80, 100)))["total"] == 80
+        assert check(site, expect("deny", DB, WEB, *range(80, 100), ip_version=4))["total"] == 80
         assert check(site, expect("allow", WEB, DB, *range(80, 100)))["total"] == 80
     finally:
         nbctl(site, "acl-del web to-lport 1 'ip4.dst == 10.1.0.0/24'", "acl-del web from-lport 2 tcp")

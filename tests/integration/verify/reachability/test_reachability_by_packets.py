@@ -172,7 +172,7 @@ def test_file(release: str, file: str) -> None:
     met = [
         expect("allow", WEB, "db-1", 5432),
         expect("allow", WEB, "db-1", 5432, ip_version=6),
-        expect("deny", WEB, "db-1", 22),
+        expect("deny", WEB, "db-1", 22, ip_version=4),
         expect("allow", WEB, "web-2"),
         expect("allow", WEB, "10.1.0.1"),
         expect("allow", WEB, "10.96.0.80", 80),
@@ -261,7 +261,12 @@ def test_running_site(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         site.stop()
     for answer_by in ("packets", "simulation"):
         options = {"src": str(site.nb.file), "answer_by": answer_by, "executable": ovn_trace(NEWEST)}
-        assert run_module("reachability", {**options, "expectations": [expect("deny", WEB, "db-1", 22)]})["total"] == 1
+        assert (
+            run_module("reachability", {**options, "expectations": [expect("deny", WEB, "db-1", 22, ip_version=4)]})[
+                "total"
+            ]
+            == 1
+        )
     assert found["checks"][0]["limits"] == ["db-1 is bound to no chassis, so no host receives the packet there"]
     placed = {
         **options,
@@ -404,7 +409,7 @@ def test_programs_of_another_release(directory: Path, monkeypatch: pytest.Monkey
             "remotes": site.sb.remotes,
             "nb_remotes": site.nb.remotes,
             "executable": ovn_trace(oldest),
-            "expectations": [expect("deny", WEB, "db-1", 22)],
+            "expectations": [expect("deny", WEB, "db-1", 22, ip_version=4)],
         }
         found = run_module("reachability", {**options, "junit": str(directory / "report.xml")}, warnings=True)
         refused = run_module("reachability", {**options, "answer_by": "packets"}, fails="other_release")

@@ -111,7 +111,7 @@ def test_routed_address_of_another_network(site: Site) -> None:
 
 
 @pytest.mark.parametrize("backends", [["db-1"], ["db-1", "db-2"]], ids=["all", "some"])
-def test_proof_covers_an_offline_backend(site: Site, backends: list[str]) -> None:
+def test_deny_covers_an_offline_backend(site: Site, backends: list[str]) -> None:
     workloads = {"db-1": {}, "db-2": {}, "tool": {}}
     shop = team("shop", workloads=workloads, load_balancers={"sql": {"port": 5432, "to": {"workloads": backends}}})
     shop["uplink"] = {**shop["uplink"], "chassis": ["gw1"]}
@@ -129,6 +129,13 @@ def test_proof_covers_an_offline_backend(site: Site, backends: list[str]) -> Non
     backend, other = checks(proofs, remotes=site.sb.remotes, nb_remotes=site.nb.remotes)
     assert (backend["verdict"], other["verdict"]) == ("unknown", "proven")
     assert "offline backend" in backend["summary"]
+
+    packet = {"from": "internet", "protocol": "tcp", "destination_ports": [5432], "expect": "deny"}
+    packets = [{**packet, "to": {"workloads": [name]}} for name in ("db-1", "tool")]
+    packets.append({"from": "internet", "to": {"load_balancers": ["sql"]}, "expect": "deny"})
+    for answer_by in ("packets", "simulation"):
+        results = checks(packets, remotes=site.sb.remotes, nb_remotes=site.nb.remotes, answer_by=answer_by)
+        assert [result["passed"] for result in results] == [False, True, False]
 
 
 @pytest.mark.parametrize("answer_by", ["packets", "simulation"])
