@@ -41,7 +41,7 @@ argument_specs:
         description:
           - The routes to announce for each logical router, keyed by router name.
           - C(announce) is a list of any of V(floating_ips), V(load_balancers), V(networks) and V(static_routes).
-          - C(prefixes) limits the announcements to the listed prefixes. Without it, anyone who can write to the Northbound can announce any address.
+          - C(prefixes) limits the announcements to the listed prefixes. It is required with C(announce).
           - With C(learn), the router also uses the routes that the neighbors announce.
         type: dict
         default: {}

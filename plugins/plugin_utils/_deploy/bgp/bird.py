@@ -206,7 +206,7 @@ def _join(
                 "table": router["table"],
                 "next_hop": str(hops[0].ip),
                 "network": str(hops[0].network),
-                "prefixes": prefixes.get(session["family"], []) if prefixes else None,
+                "prefixes": prefixes.get(session["family"], []),
             }
             session["routers"].append(entry)
             joined = True
@@ -238,6 +238,15 @@ def _routers(
         if _join(router, router_networks, prefixes, sessions):
             routers.append(router)
     return routers
+
+
+def _check_prefixes(routers: Mapping[str, Any]) -> None:
+    for name, given in routers.items():
+        if isinstance(given, Mapping) and given.get("announce") and not given.get("prefixes"):
+            raise InvalidBgpSetting(
+                f"ovn_bgp_routers: {name}: prefixes is not set, so internal addresses would be announced too. List "
+                'your public networks, as in prefixes: [198.51.100.0/24], or [0.0.0.0/0, "::/0"] for all addresses.'
+            )
 
 
 def _check_learning(routers: Mapping[str, Any], controlled: bool, permissions: Rows) -> None:
@@ -272,6 +281,7 @@ def bgp_plan(
             )
         sessions = [_session(given, own, host) for given in settings["neighbors"]]
         routers = _routers(settings["routers"], sessions, northbound, southbound)
+        _check_prefixes(settings["routers"])
         _check_learning(settings["routers"], settings["controlled"], southbound["RBAC_Permission"])
     except InvalidBgpSetting as e:
         return {"refusals": [str(e)], "notes": []}

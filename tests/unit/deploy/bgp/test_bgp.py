@@ -110,7 +110,7 @@ def test_examples_of_the_guide():
 def test_prefixes_of_one_version_exclude_the_other():
     found = plan(routers={"edge": {"announce": ["networks"], "prefixes": ["198.51.100.0/24"]}})
     assert [session["routers"][0]["prefixes"] for session in found["sessions"]] == [["198.51.100.0/24"], []]
-    assert plan(routers={"edge": {}})["sessions"][0]["routers"][0]["prefixes"] is None
+    assert plan(routers={"edge": {}})["sessions"][0]["routers"][0]["prefixes"] == []
 
 
 def test_requested_number_decides():
@@ -169,6 +169,7 @@ def test_router_in_another_network_is_a_note():
         ({"addresses": ["172.16.0.11"]}, "ovn_bgp_addresses: '172.16.0.11' is not an address with"),
         ({"routers": {"edge": {"anounce": []}}}, "edge: anounce is unknown"),
         ({"routers": {"edge": {"announce": ["nat"]}}}, "edge: announce: 'nat' must be one of floating_ips"),
+        ({"routers": {"edge": {"announce": ["load_balancers"]}}}, "edge: prefixes is not set"),
         (
             {"routers": {"edge": {"prefixes": ["198.51.100.1/24"]}}},
             "edge: prefixes: '198.51.100.1/24' is not a network",
