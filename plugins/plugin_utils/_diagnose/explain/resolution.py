@@ -17,6 +17,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.probe.rec
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, nbctl, on_host, sbctl
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
 
+from ..glbp import are_of_one_glbp_group
 from .packet_tests import ObservedPlace, unanswered
 from .path import PhysicalLink
 from .physical import correct_tag, in_vlan, is_linux_bridge
@@ -212,6 +213,8 @@ def _next_hop_has_another_mac(traffic: _LinkTraffic) -> Optional[Fault]:
         macs = [behind_this_member]
     macs += filter(None, (last.place.neighbors.get(hop.address) for hop in link.equal_next_hops))
     if not macs or last.packet.destination_mac in macs:
+        return None
+    if are_of_one_glbp_group(macs[0], last.packet.destination_mac):
         return None
     if not link.router_port:
         remedy = ""

@@ -19,6 +19,7 @@ from ansible_collections.northbound.ovn.plugins.module_utils._diagnose.health.re
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.command import Command, nbctl, playbook, sbctl
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.fault import Code, Fault
 
+from ..glbp import are_of_one_glbp_group
 from .hop_queries import query_for
 from .query_results import RegisteredChassis
 from .report import About, HealthReport, Severity
@@ -185,6 +186,8 @@ class _HopCheck:
         if active[0].reply.asked_as_router and not binding.is_static:  # OVN has learned this reply
             return
         mac = active[0].reply.macs[0]
+        if are_of_one_glbp_group(mac, binding.mac):
+            return
         if binding.is_static:
             remedy = "Correct the static MAC binding."
             command = nbctl("set", "Static_MAC_Binding", binding.uuid, f'mac="{mac}"')

@@ -1118,7 +1118,7 @@ SILENT = HopReply([], ["eth1"])
 SILENT_TO_ROUTER = SILENT._replace(asked_as_router=True)
 
 
-def with_next_hop(active: HopReply, standby: HopReply) -> dict[str, Row]:
+def with_next_hop(active: HopReply, standby: HopReply, learned: str = ANSWERS.macs[0]) -> dict[str, Row]:
     """Return a site whose gateways h1 and h2 have got these replies."""
     hosts = site()
     route = HopUse("the route 0.0.0.0/0", "route", is_policy=False, alternatives=[], has_bfd=False)
@@ -1130,7 +1130,7 @@ def with_next_hop(active: HopReply, standby: HopReply) -> dict[str, Row]:
         router_mac="02:00:00:00:00:01",
         gateway_port="cr-edge-public",
         vlans={"public": 7},
-        binding=HopBinding("row", ANSWERS.macs[0], is_static=False),
+        binding=HopBinding("row", learned, is_static=False),
     )
     hosts["c1"]["hops"] = {"hops": [hop.to_result()]}
     for host, reply in (("h1", active), ("h2", standby)):
@@ -1421,3 +1421,9 @@ def test_accepted_warnings_are_counted_and_problems_remain() -> None:
     assert [(record["code"], record["severity"]) for record in silent["diagnostics"]] == [
         ("next_hop_silent", "problem")
     ]
+
+
+@pytest.mark.parametrize(("reply", "is_stale"), [("00:07:b4:00:01:02", False), ("00:07:b4:00:02:01", True)])
+def test_next_hop_with_glbp(reply: str, is_stale: bool) -> None:
+    hosts = with_next_hop(HopReply([reply]), ANSWERS, learned="00:07:b4:00:01:01")
+    assert ("stale" in " ".join(report(hosts)["summary"])) == is_stale
