@@ -40,6 +40,8 @@
             dest: "{{ __ovn_take_over_files[item] }}"
             content: "{{ __ovn_take_over[item] | to_nice_yaml(indent=2, sort_keys=false) }}"
             mode: "0644"
+            force: "{{ item == 'trial' }}" # users edit the other one
+          register: __ovn_written
           loop: [inventory, trial]
           delegate_to: localhost
           run_once: true
@@ -214,5 +216,7 @@
   tasks:
     - name: Show the answer
       northbound.ovn.internal_answer:
-        lines: "{{ __ovn_run | northbound.ovn.internal_plan('take_over_answer', __ovn_take_over, __ovn_take_over_files, __ovn_confirmed, __ovn_back) }}"
+        lines: >-
+          {{ __ovn_run | northbound.ovn.internal_plan('take_over_answer', __ovn_take_over, __ovn_take_over_files, __ovn_confirmed, __ovn_back,
+          __ovn_written.results[0].changed | default(false)) }}
       run_once: true

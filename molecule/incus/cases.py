@@ -54,6 +54,7 @@ def write_hosts(site):
     hosts = {host: {"ansible_host": f"{site.prefix}-{host}"} for host in HOSTS}
     hosts["h4"]["ovn_address"] = site.address("h4")  # the lab has no default route, which would supply it
     login = {name: value for name, value in lab.items() if name.startswith("ansible_")}
+    (site.directory / "take-over.yml").unlink(missing_ok=True)
     (site.directory / "hosts.yml").write_text(yaml.safe_dump({"all": {"hosts": hosts, "vars": login}}))
 
 
@@ -185,6 +186,9 @@ def try_before_adopting(site):
     answer = site.playbook("take_over")
     (site.directory / "answer").write_text(answer)
     site.follow(answer)
+    site.edit_inventory("all:", "# reviewed\nall:")
+    assert "was kept" in site.playbook("take_over")
+    assert (site.directory / "take-over.yml").read_text().startswith("# reviewed")
     report = site.playbook(site.printed("health"), 2)  # Raft uses plain TCP in both layouts
     assert re.findall(r"PROBLEM .*\[(\w+)\]", report) == ["databases_without_tls"]
     assert "unknown" not in site.playbook(f"overview {TRIAL}")

@@ -19,6 +19,13 @@
   vars:
     lab_file: "{{ lab_cache }}/{{ lab_prefix }}.yml"
   tasks:
+    - name: Remove the inventory of an earlier run
+      ansible.builtin.file:
+        path: "{{ lab_file }}"
+        state: absent
+      delegate_to: localhost
+      vars: {ansible_connection: local, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
+
     - name: Write the inventory of the site
       ansible.builtin.include_tasks: ../resources/tasks/playbook.yml
       vars:

@@ -19,10 +19,13 @@ from .operation import WITHOUT_CHECK, OperationRun, listed
 Result = Mapping[str, Any]
 
 
-def take_over_answer(run: Result, plan: Result, files: Mapping[str, str], confirmed: bool, back: bool) -> list[str]:
+def take_over_answer(
+    run: Result, plan: Result, files: Mapping[str, str], confirmed: bool, back: bool, is_new: bool
+) -> list[str]:
     """Tell on which hosts daemons have moved, and what comes next.
 
     :param files: the paths of the `inventory` and of the `trial` inventory.
+    :param is_new: whether this run has written the inventory.
     """
     operation = OperationRun(**run)
     if operation.failed:
@@ -38,6 +41,8 @@ def take_over_answer(run: Result, plan: Result, files: Mapping[str, str], confir
     lines = [f"No host was changed. Hosts with daemons to move: {hosts or 'none'}."]
     if operation.check:
         return [*lines, WITHOUT_CHECK]
+    if not is_new:
+        lines.append(f"{file} already exists, and was kept. To write it again, delete it first.")
     if hosts or back:
         arguments = ["-i", file, "-e", "ovn_take_over_confirm=true"]
         if back:
