@@ -49,12 +49,15 @@ def leaves_exposure_unsaid(network: Network) -> bool:
 
 
 def _is_exposed(workload: Workload) -> bool:
-    """Whether others can reach a workload from outside its network. Forwards and load balancers name their ports."""
+    """Whether others can reach a workload from outside its network. Forwards and public load balancers say so."""
     subnet = workload.subnet
     if workload.floating or subnet.is_physical:
         return True
     if any(subnet.outside[version] == "routed" for version in workload.own):
         return True
+    for listener in workload.network.listeners.values():
+        if workload in listener.backends and listener.subnet and "routed" in listener.subnet.outside.values():
+            return True
     return any(subnet in peer.subnets for peer in workload.network.peers.values())
 
 

@@ -65,6 +65,16 @@ def test_deleted_group_of_a_deny_rule(site: Networks, of_guest: list[Options], o
     site.refused(with_guest({}), "groups_omitted", "would leave guest")
 
 
+def test_load_balancer_in_a_routed_subnet(site: Networks) -> None:
+    def with_backend(**keys: Any) -> Options:
+        subnets = {"edge": {"cidr": "10.1.0.0/24", "outside": "routed"}, "data": {"cidr": "10.2.0.0/24"}}
+        balancers = {"sql": {"port": 5432, "subnet": "edge", "to": {"workloads": "db"}}}
+        return team("red", subnets=subnets, workloads={"db": {"subnet": "data", **keys}}, load_balancers=balancers)
+
+    site.refused(with_backend(), "workloads.db.groups", "db (load balancer sql in routed subnet edge)")
+    assert site.apply(with_backend(groups=[]))["changed"]
+
+
 def test_renamed_workload_without_its_groups(site: Networks) -> None:
     site.apply(network({"groups": []}, {"vm": {**FLOATING, "groups": ["db"]}}))
     for earlier in ({"was": "vm"}, {"port": "vm"}):

@@ -1,7 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Refuse a workload that hosts outside its network can reach on every port, unless it has `groups`. Pure."""
+"""Refuse a workload that hosts outside its network can reach without being published, unless it has `groups`. Pure."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ _SHOWN = 5  # entries in the message
 
 
 class Exposure:
-    """The ways in which hosts outside a network reach all ports of its workloads."""
+    """The ways in which hosts outside a network reach its workloads, besides forwards and public load balancers."""
 
     def __init__(self, network: DesiredNetwork) -> None:
         self._dnat_targets = AddressRanges.of_texts(raw_dnat_targets(network.document, network.name))
@@ -27,6 +27,12 @@ class Exposure:
         for name, subnet in network.subnets.items():
             if reason := _of_subnet(subnet, network.uplink, network.peers.values()):
                 self.subnets[name] = reason
+        self._backends: dict[str, str] = {}  # the same for the backends of load balancers that look internal
+        for balancer in network.balancers:
+            link = balancer.link
+            if isinstance(link, Subnet) and _is_routed(link, network.uplink):
+                reason = f"load balancer {balancer.name} in routed subnet {link.name}"
+                self._backends.update((backend.name, reason) for backend in balancer.backends)
 
     def of_workload(self, workload: Workload) -> Optional[str]:
         """Return why a workload is exposed; `None` if it is not."""
@@ -36,13 +42,17 @@ class Exposure:
             return self.subnets[workload.subnet.name]
         if self._dnat_targets and self._dnat_targets & _named_addresses(workload):
             return "NAT rule in document"
-        return None
+        return self._backends.get(workload.name)
+
+
+def _is_routed(subnet: Subnet, uplink: Optional[Uplink]) -> bool:
+    return uplink is not None and "routed" in subnet.outside.values()
 
 
 def _of_subnet(subnet: Subnet, uplink: Optional[Uplink], peers: Iterable[Peer]) -> Optional[str]:
     if subnet.segment:
         return f"physical subnet {subnet.name}"
-    if uplink and "routed" in subnet.outside.values():
+    if _is_routed(subnet, uplink):
         return f"routed subnet {subnet.name}"
     for peer in peers:
         if _is_shared(subnet, peer):
@@ -78,7 +88,7 @@ def check_exposure(network: DesiredNetwork) -> None:
 def _groups_required(reasons: Mapping[str, str]) -> InvalidPolicy:
     entries = [f"{key.removeprefix('workloads.')} ({reason})" for key, reason in reasons.items()]
     return InvalidPolicy(
-        f"is required, because hosts outside the network can reach every port of {few(entries, _SHOWN)}",
+        f"is required, because hosts outside the network can reach {few(entries, _SHOWN)}",
         option=f"{next(iter(reasons))}.groups",
         remedy="on each workload or on its subnet, write groups: [NAME] to filter the traffic with a security group, "
         "or groups: [] to leave all ports open",
