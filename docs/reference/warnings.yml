@@ -250,7 +250,7 @@
       level: inform
       meaning: An owner of this repository has rows, but no directory.
     port_names_reused:
-      level: inform
+      level: stop
       meaning: New ports have the names of another owner's ports that were removed while they were up.
     prune_breaks_reference:
       level: inform

@@ -27,6 +27,7 @@ tested_elsewhere:
   last_backend: tests/integration/manage/backends/test_backend.py
   match_crashes_ovn: tests/integration/ovn/match/test_harmful_rules.py
   match_field_ignored: tests/integration/ovn/match/test_harmful_rules.py
+  port_names_reused: tests/integration/manage/topology/test_borders.py
   port_on_other_chassis: tests/integration/deploy/vif/test_vif.py
   raw_route_open: tests/integration/manage/network/test_network_choices.py
   rule_misses_unknown_addresses: tests/integration/guides/test_moving_in_guides.py

@@ -24,6 +24,7 @@ from ansible_collections.northbound.ovn.tests.support.network_databases import U
 from ansible_collections.northbound.ovn.tests.support.ovsdb import Ovsdb
 from ansible_collections.northbound.ovn.tests.support.repository_runs import RepositoryRuns
 from ansible_collections.northbound.ovn.tests.support.runner import run_module
+from ansible_collections.northbound.ovn.tests.support.steps import ctl
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT
 
 SEEDS = [
@@ -76,6 +77,16 @@ def test_workload_moves_with_its_address(runs: RepositoryRuns, site: Networks, s
     cache = {"floating_ip": "192.0.2.20"}
     runs.commit(network(source, cache=cache), network(target))
     apply_and_undo(runs, site, network(source), network(target, cache=cache))
+
+
+@pytest.mark.parametrize(("source", "target"), list(permutations(["blue", "red"])))
+def test_running_workload_moves_in_one_run(runs: RepositoryRuns, site: Networks, source: str, target: str) -> None:
+    runs.commit(network(source, cache={}), network(target))
+    runs.apply()
+    ctl(site.nb, ["set Logical_Switch_Port cache up=true"])
+    runs.commit(network(source), network(target, cache={}))
+    runs.apply(allow_interruptions=[f"{source}/cache"])
+    assert not any("port_names_reused" in str(warning) for warning in runs.warnings)
 
 
 def test_teams_exchange_workloads(runs: RepositoryRuns, site: Networks) -> None:

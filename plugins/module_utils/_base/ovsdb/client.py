@@ -239,6 +239,11 @@ class Client:
         self._connected()
         return self._schema
 
+    @property
+    def unstaged(self) -> Client:
+        """The client that sees only committed rows; see `StagedClient`."""
+        return self
+
     def server(self) -> Server:
         """Return a suitable server, and connect to it if necessary."""
         return self._connected().server

@@ -55,6 +55,11 @@ class StagedClient(Client):
         """The current server."""
         return self._client.remote
 
+    @property
+    def unstaged(self) -> Client:
+        """The client that sees none of the operations."""
+        return self._client.unstaged
+
     def server(self) -> Server:
         """Return the server of the other client."""
         return self._client.server()

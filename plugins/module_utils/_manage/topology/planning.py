@@ -288,7 +288,7 @@ class _Planning:
 
             crossings = check_borders(self._client, owner, self._kinds, self._plan, self._problems)
             self._plan.crosses_border = bool(crossings)
-            self._current.warnings += [*crossings, *reused_port_names(owner, self._plan)]
+            self._current.warnings += [*crossings, *reused_port_names(self._client, owner, self._plan)]
         update_owner_list(owner, self._kinds, self._plan, self._ownership.prune, self._ownership.adopt)
 
     def check_operations(self) -> None:

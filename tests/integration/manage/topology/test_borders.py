@@ -246,7 +246,9 @@ def test_port_name_of_a_running_machine(site: Networks) -> None:
     ctl(site.nb, ["set Logical_Switch_Port pay-1 up=true"])
     site.apply({"name": "pay", "state": "absent"}, warns="pay-1: it is removed")
     site.apply(PAY, check=True)
-    site.apply(team("web", workloads={"pay-1": {}}), warns="pay removed ports with the same names while they were up")
+    web = team("web", workloads={"pay-1": {}})
+    site.refused(web, "port_names_reused", "pay removed ports with the same names while they were up")
+    assert site.apply({**web, "accept_warnings": ["port_names_reused"]}, warns="accepted")["changed"]
 
 
 def test_foreign_rules(bench: Bench, site: Networks) -> None:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check the names of new rows against those of other owners, since names are global.
 
-Refuse those with which a document would take over the rows of others, and warn about those that running machines still
+Refuse those with which a document would take over the rows of others, and those that running machines still
 use.
 """
 
@@ -21,7 +21,7 @@ from ...._ovn.values import listed
 from ...rows.names import NameSearch
 from ...rows.operations import Operation
 from ..document.nodes import Kinds, Node
-from ..ownership.journal import time_of
+from ..ownership.journal import Journal, time_of
 from ..ownership.options import Ownership
 from ..ownership.shared_switches import is_shared
 from ..planner.owned_rows import has_values
@@ -77,8 +77,8 @@ def _refuse_if_foreign(client: Client, node: Node, uuids: list[str], ownership: 
             raise Conflict(problem, option=node.path, remedy=_remedy(node, ownership), table=table, object=node.label)
 
 
-def reused_port_names(owner: str, plan: TreePlan) -> Iterator[Diagnostic]:
-    """Warn about new ports whose names another owner has given up while they were in use.
+def reused_port_names(client: Client, owner: str, plan: TreePlan) -> Iterator[Diagnostic]:
+    """Report new ports whose names another owner has given up in an earlier run, while they were in use.
 
     A chassis binds a port to any interface with its name.
     """
@@ -90,11 +90,11 @@ def reused_port_names(owner: str, plan: TreePlan) -> Iterator[Diagnostic]:
         return
     for change, entry in plan.journal.entries().items():
         names = sorted(created.intersection(map(str, listed(entry.get("stopped_ports")))))
-        if names and entry.get("owner") != owner:
+        if names and entry.get("owner") != owner and Journal(client.unstaged).has(change):
             yield Diagnostic(
                 "port_names_reused",
                 "",
                 f"{entry.get('owner')} removed ports with the same names while they were up, at "
                 f"{time_of(change)}: {few(names)}; its machines get the ports of {owner} if they still run",
-                "stop them, or give the ports other names",
+                "give the ports other names, or accept this once the machines are stopped",
             )
