@@ -36,7 +36,9 @@ def _repository(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 def test_gitlab(repository: Path) -> None:
     """The merge request adds a workload."""
     network = repository / "documents/shop/network.yml"
-    network.write_text(network.read_text().replace("workloads:\n", "workloads:\n  web-2: {subnet: front}\n"))
+    network.write_text(
+        network.read_text().replace("workloads:\n", "workloads:\n  web-2: {subnet: front, groups: [web]}\n")
+    )
     job = yaml.safe_load((repository / ".gitlab-ci.yml").read_text())["test"]
     output = run(repository, "\n".join(job["script"]), CI_MERGE_REQUEST_TARGET_BRANCH_NAME="main", **job["variables"])
     changes, page = ((repository / path).read_text() for path in job["artifacts"]["paths"])
