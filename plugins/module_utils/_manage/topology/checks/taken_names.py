@@ -3,8 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Check the names of new rows against those of other owners, since names are global.
 
-Refuse those with which a document would take over the rows of others, and those that running machines still
-use.
+Refuse those with which a document would take over the rows of others, and those that running machines still use.
 """
 
 from __future__ import annotations
