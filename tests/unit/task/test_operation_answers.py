@@ -66,6 +66,7 @@ CHANGES: dict[str, tuple[dict[str, Any], str]] = {
         {
             "plan": {"moves": {"h1": {"moved": ["ovn-controller"]}}, "inventory": PLAIN_SITE},
             "files": {"inventory": "a b.yml"},
+            "is_new": True,
             "confirmed": True,
             "back": False,
         },
@@ -138,6 +139,7 @@ def test_nothing_to_do(name: str, arguments: dict[str, Any]) -> None:
         ("rotation", {"plan": {**ROTATION, "replaces": True}, "steps": 1}, "paused after step 1 of 3"),
         ("upgrade", {"excluded": ["h2"]}, "does not include h2"),
         ("take_over", {"confirmed": False, "back": True}, "-i 'a b.yml' -e ovn_take_over_confirm=true -e ovn_take_"),
+        ("take_over", {"confirmed": False, "is_new": False}, "a b.yml already exists, and was kept"),
     ],
 )
 def test_details(name: str, arguments: dict[str, Any], text: str) -> None:
