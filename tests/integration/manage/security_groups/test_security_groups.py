@@ -129,6 +129,7 @@ def _expectation(case: list[str]) -> dict[str, Any]:
     found = {
         "from": {"ports": [sender]},
         "to": {"ports": [receiver]},
+        "protocol": "icmp",
         "ip_version": 6 if slash else 4,
         "expect": "allow" if answer == "yes" else "deny",
     }

@@ -205,7 +205,7 @@ def test_fields_that_ovn_does_not_compare(site: Site) -> None:
     denied = {"expect": "deny", "from": {"ports": ["c"]}, "to": {"ports": ["s1"]}}
     expectations = {
         **simulation(site),
-        "expectations": [denied, {**denied, "packets": "any", "to": {"ports": ["s2"]}}],
+        "expectations": [{**denied, "protocol": "icmp"}, {**denied, "packets": "any", "to": {"ports": ["s2"]}}],
     }
     assert trace(site, "c", "s1")["verdict"] == "dropped"
     nbctl(site, "acl-add web to-lport 2000 'tcp.dst != 8080 && ({32, 46} == ip.dscp || ip.ecn == 1)' allow")
