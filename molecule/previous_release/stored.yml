@@ -1,5 +1,5 @@
 ---
-# Runs with the modules of the earlier release, and then with those of this checkout, which must not change anything.
+# Runs with the modules of the earlier release, and then with those of this checkout, which must not change any Northbound row.
 - name: Store a network
   hosts: ovn_central[0]
   gather_facts: false

@@ -42,13 +42,15 @@
       vars:
         run: {playbook: deploy, changes: false}
 
-    - name: Store the network again
+    # The first run marks the ports of the three namespaces, which earlier releases left unmarked.
+    - name: Store the network again, twice
       ansible.builtin.command:
         argv: "{{ ['ansible-playbook', playbook_dir ~ '/stored.yml'] + lab_inventories }}"
       environment: "{{ lab_output }}"
       register: lab_stored
       changed_when: false
-      failed_when: lab_stored.rc != 0 or lab_stored.stdout is search('changed=[1-9]')
+      failed_when: lab_stored.rc != 0 or lab_stored.stdout is not search(item)
+      loop: ['changed=[03] ', 'changed=0 ']
       delegate_to: localhost
       vars: {ansible_connection: local, ansible_python_interpreter: "{{ ansible_playbook_python }}"}
 
