@@ -91,6 +91,7 @@ __ovn_directories:
   - /etc/systemd/system/nftables.service.d
   - /etc/systemd/system/openvswitch-ipsec.service.d
   - /etc/systemd/system/ovn-*.service.d
+  - /etc/systemd/system/ovs-vswitchd.service.d
   - /etc/systemd/system/pvenetcommit.service.d
   - /etc/ipsec.d/ovn
   - "{{ ovn_pki_ca_directory | default('/etc/ovn/pki') }}"

@@ -347,6 +347,15 @@ def test_files_of_the_ca(tmp_path: Path) -> None:
     }
 
 
+def test_host_without_a_record_keeps_no_unit_or_program() -> None:
+    listed = set()
+    for file in ROOT.glob("roles/*/vars/**/*.yml"):
+        listed.update(re.findall(r"path: (/(?:etc/systemd|usr/local)/[\w./@-]+)", file.read_text()))
+    assert "/usr/local/lib/ovn-watcher" in listed
+    removed = [*UNRECORDED, *(f"{path}/*" for path in UNRECORDED)]
+    assert [path for path in listed if not any(fnmatch(path, pattern) for pattern in removed)] == []
+
+
 def _files_of_the_ca() -> set[str]:
     return {name.removesuffix(".new") for name in CA_FILES}
 

@@ -1,10 +1,7 @@
 # Copyright (c) 2026, the northbound.ovn authors
 # GNU General Public License v3.0 or later (see LICENSES/GPL-3.0-or-later.txt or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files from the releases that kept no installation record.
-
-Both lists are frozen: a file that leaves a role's list today is removed through the record.
-"""
+"""Files on hosts without an installation record: those of releases that kept none, and of hosts that have lost it."""
 
 from __future__ import annotations
 
@@ -43,6 +40,7 @@ class ObsoleteFiles(NamedTuple):
         return False
 
 
+# Frozen: a file that leaves a role's list today is removed through the record.
 OBSOLETE = (
     ObsoleteFiles(
         removed_with={"ovn_controller": "controller", "ovn_kubernetes": "node"},
@@ -86,7 +84,7 @@ OBSOLETE = (
     ObsoleteFiles(removed_with={"ovn_bgp": "bird"}, paths=("/run/ovn-bgp/bird.conf",)),  # it contains passwords
 )
 
-# All that those releases installed. The roles still use most of these paths, so only the remove playbook deletes them.
+# All that any release installs. The roles still use most of these paths, so only the remove playbook deletes them.
 UNRECORDED = (
     "/etc/apt/apt.conf.d/52northbound-ovn",
     "/etc/needrestart/conf.d/northbound-ovn.conf",
@@ -96,10 +94,11 @@ UNRECORDED = (
     "/etc/sysconfig/ovn-controller",
     "/etc/systemd/system/northbound-ovn-guard.service",
     "/etc/systemd/system/nftables.service.d/northbound-ovn.conf",
+    "/etc/systemd/system/openvswitch-ipsec.service.d/northbound.conf",
     "/etc/systemd/system/ovn-backup@.service",
     "/etc/systemd/system/ovn-backup@.timer",
     "/etc/systemd/system/ovn-bgp.service",
-    "/etc/systemd/system/ovn-controller.service.d/northbound.conf",
+    "/etc/systemd/system/ovn-controller.service.d/northbound*.conf",
     "/etc/systemd/system/ovn-controller-vtep.service",
     "/etc/systemd/system/ovn-docker.service",
     "/etc/systemd/system/ovn-docker.socket",
@@ -107,6 +106,7 @@ UNRECORDED = (
     "/etc/systemd/system/ovn-frr-*.service",
     "/etc/systemd/system/ovn-ic.service.d/northbound.conf",
     "/etc/systemd/system/ovn-ingress-filter.service",
+    "/etc/systemd/system/ovn-ipsec-policy.service",
     "/etc/systemd/system/ovn-kubernetes.service",
     "/etc/systemd/system/ovn-kubernetes-node.service",
     "/etc/systemd/system/ovn-libvirt.service",
@@ -117,6 +117,8 @@ UNRECORDED = (
     "/etc/systemd/system/ovn-ovsdb-server-*.service",
     "/etc/systemd/system/ovn-underlay.service",
     "/etc/systemd/system/ovn-uplinks.service",
+    "/etc/systemd/system/ovn-watcher.service",
+    "/etc/systemd/system/ovs-vswitchd.service.d/northbound.conf",
     "/etc/systemd/system/pvenetcommit.service.d/northbound-ovn.conf",
     "/etc/apparmor.d/abstractions/frr.d/northbound-ovn",
     "/etc/ovn-bgp.conf",
@@ -130,6 +132,7 @@ UNRECORDED = (
     "/usr/local/lib/ovn-kubernetes.pyz",
     "/usr/local/lib/ovn-underlay.py",
     "/usr/local/lib/ovn-uplinks",
+    "/usr/local/lib/ovn-watcher",
     "/usr/local/lib/ovn_metrics.py",
     "/usr/local/libexec/netavark/ovn",
     "/usr/local/libexec/ovn",
