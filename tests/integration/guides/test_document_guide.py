@@ -321,6 +321,7 @@ def test_changed_uplink_with_an_unreachable_gateway(repository: Repository, sb: 
     assert "Not tested in this run: the next hop 192.0.2.254 in VLAN 20 of public for lab." in repository.answer
 
 
+@pytest.mark.nightly
 def test_teams_in_one_repository(repository: Repository, nb: Ovsdb) -> None:
     repository.variables |= {
         "ovn_owners": [],

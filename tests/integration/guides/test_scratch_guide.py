@@ -46,6 +46,7 @@ def _site(directory):
     run_module("internal_scratch_site", {"directory": str(directory / "scratch"), "state": "absent"})
 
 
+@pytest.mark.nightly
 def test_playbooks_with_the_example_repository(directory, site, monkeypatch):
     install("25.03", monkeypatch)  # older releases cause a warning
     repository = shutil.copytree(ROOT / "examples/repository", directory / "repository")
@@ -73,6 +74,7 @@ def test_playbooks_with_the_example_repository(directory, site, monkeypatch):
         assert "WARNING" not in output or "northbound.ovn.undo" in arguments, output
 
 
+@pytest.mark.nightly
 def test_example_role_with_molecule_and_the_archive(directory):
     subprocess.run([ROOT / "tools/archive", directory], check=True, capture_output=True)
     collection = directory / "collections/ansible_collections/northbound/ovn"

@@ -214,7 +214,8 @@ def _site() -> Iterator[ProxiedSite]:
         yield site
 
 
-@pytest.mark.parametrize("seed", seeds())
+@pytest.mark.nightly
+@pytest.mark.parametrize("seed", SEEDS)
 def test_changes(directory: Path, without_faults: list[dict[str, Any]], seed: int) -> None:
     for outcome, expected in zip(list(outcomes(directory, seed)), without_faults, strict=True):
         assert outcome == expected

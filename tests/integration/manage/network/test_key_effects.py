@@ -31,7 +31,7 @@ def test_each_key_is_declared() -> None:
     assert declared == {name: set(section.by_name) for name, section in SECTIONS.items()}, "complete key_effects.yml"
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.parametrize("section", SECTIONS)
 def test_declared_effects_are_reported(site: Networks, section: str) -> None:
     """Make each edit of a key while all workloads run, and take it back."""

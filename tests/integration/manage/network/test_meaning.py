@@ -29,7 +29,8 @@ from ansible_collections.northbound.ovn.tests.support.programs import suites
 from ansible_collections.northbound.ovn.tests.support.sandboxes import install
 
 pytestmark = pytest.mark.slow
-FIXED_SEEDS = (4, 8, 15)  # a dual-stack network, two peers, and an IPv4 network with a preview
+# a dual-stack network, two peers, and an IPv4 network with a preview
+FIXED_SEEDS = (4, 8, pytest.param(15, marks=pytest.mark.nightly))
 FIXED_EDIT_SEEDS = (22, 23)  # a forward after the loss of a floating IP, and a new address of a peer's router
 _COUNT = int(os.environ.get("SEEDS") or 10)
 _FIRST = int(os.environ.get("SEED") or time.time() // (24 * 3600) * _COUNT)  # the same in all workers of one day

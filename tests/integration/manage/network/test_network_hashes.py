@@ -106,7 +106,7 @@ def test_all_restored_rules_are_listed(site: Networks) -> None:
     assert list(hidden_rules(site, rules)) == []
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_each_restored_rule_is_listed(site: Networks) -> None:
     run(site, HUB)
     hidden: list[Rule] = []

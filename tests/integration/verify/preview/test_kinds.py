@@ -86,8 +86,8 @@ def connections(result: Result, before: Result, after: Result) -> set[tuple[Any,
     return found
 
 
-# CI gets a network without IPv6, whose preview needs much less memory.
-@pytest.mark.parametrize("seed", [15, *(pytest.param(seed, marks=pytest.mark.nightly) for seed in range(16, 35))])
+@pytest.mark.nightly
+@pytest.mark.parametrize("seed", range(15, 35))
 def test_random_edits(monkeypatch: pytest.MonkeyPatch, omitted: set[str], seed: int) -> None:
     chance = random.Random(seed)
     before = with_copies(random_site(seed)[0], chance)
