@@ -166,6 +166,11 @@
   gather_subset: ["!all", network]
   tags: switch
   tasks:
+    - name: Make the switch a client, since the role refuses a host without a group
+      ansible.builtin.group_by:
+        key: ovn_clients
+      changed_when: false
+
     - name: Issue a certificate for the switch
       ansible.builtin.include_role:
         name: northbound.ovn.ovn_pki
