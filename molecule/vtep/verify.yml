@@ -174,6 +174,8 @@
     - name: Issue a certificate for the switch
       ansible.builtin.include_role:
         name: northbound.ovn.ovn_pki
+      vars:
+        ovn_pki_usages: [server, client] # its database is a server
 
     - name: Configure the database to accept only TLS
       ansible.builtin.shell:
