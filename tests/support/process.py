@@ -14,6 +14,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
+from typing import Any
 
 from ansible_collections.northbound.ovn.tests.support.timeouts import COMMAND_TIMEOUT, EVENT_TIMEOUT
 
@@ -26,13 +27,13 @@ class MissingRow(LookupError):
     """A table does not have the row yet."""
 
 
-def wait_for(ready: Callable[[], object], what: str, seconds: float = EVENT_TIMEOUT, pause: float = 0.01) -> None:
-    """Wait until ready() returns true. A connection error or a missing row counts as false."""
+def wait_for(ready: Callable[[], Any], what: str, seconds: float = EVENT_TIMEOUT, pause: float = 0.01) -> Any:
+    """Return the first true result of ready(). A connection error or a missing row counts as false."""
     deadline = time.monotonic() + seconds
     while True:
         with contextlib.suppress(ConnectionError, MissingRow):
-            if ready():
-                return
+            if result := ready():
+                return result
         if time.monotonic() > deadline:
             raise TimeoutError(f"{what}: not within {seconds} s")
         time.sleep(pause)

@@ -166,10 +166,10 @@ class Guest:
             if address["scope"] == "global" and not address.get("tentative")
         }
 
-    def until(self, ready: Callable[[], object], what: str) -> None:
-        """Wait until `ready()` is true. The error has the log of the guest."""
+    def until(self, ready: Callable[[], Any], what: str) -> Any:
+        """Return the first true result of `ready()`. The error has the log of the guest."""
         try:
-            wait_for(ready, f"{self.name} {what}", pause=0.3)
+            return wait_for(ready, f"{self.name} {what}", pause=0.3)
         except TimeoutError as error:
             raise TimeoutError(f"{error}\n{self.log()}") from None
 

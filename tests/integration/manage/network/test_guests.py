@@ -55,22 +55,10 @@ def musl_lookup(guest: Guest, name: str) -> list[str]:
     return guest.run("/musl-lookup", name, check=False).split()
 
 
-def first_answers(guest: Guest, lookup: Any, name: str) -> list[str]:
-    """Repeat a lookup until it gets a reply, since any one can time out on a busy machine."""
-    answers: list[str] = []
-
-    def has_reply() -> bool:
-        answers.extend(lookup(guest, name))
-        return bool(answers)
-
-    guest.until(has_reply, f"resolves {name} with {lookup.__name__}")
-    return answers
-
-
 def check_name(guest: Guest, name: str, addresses: list[str]) -> None:
     """Both C libraries must find all addresses, and put one of the real ones first."""
     for lookup in (glibc_lookup, musl_lookup):
-        answers = first_answers(guest, lookup, name)
+        answers = guest.until(lambda lookup=lookup: lookup(guest, name), f"resolves {name} with {lookup.__name__}")
         assert answers[0] in addresses, (guest.name, lookup.__name__, answers)
         assert {answer.removeprefix("::ffff:") for answer in answers} == {*addresses}, (guest.name, lookup.__name__)
 
