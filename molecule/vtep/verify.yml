@@ -166,10 +166,10 @@
   gather_subset: ["!all", network]
   tags: switch
   tasks:
-    - name: Make the switch a client, since the role refuses a host without a group
+    - name: Add the switch to the ovn_clients group
       ansible.builtin.group_by:
-        key: ovn_clients
-      changed_when: false
+        key: ovn_clients # ovn_pki refuses a host that is in no OVN group
+      changed_when: false # it changes only the inventory in memory
 
     - name: Issue a certificate for the switch
       ansible.builtin.include_role:
