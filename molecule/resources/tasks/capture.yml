@@ -21,7 +21,7 @@
       until grep -qs listening /tmp/underlay.log; do kill -0 $capture; sleep 0.1; done
       ip netns exec web-2 ping -n -c 10 -i 0.2 -W 2 10.1.0.11
       ip netns exec web-2 python3 /opt/lab/ask.py --wait 10.1.0.11 80
-      kill -INT $capture
+      kill $capture # a background job of a script may ignore SIGINT
       wait $capture || true
   register: lab_ping
   changed_when: false # a ping changes nothing
