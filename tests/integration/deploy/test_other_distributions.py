@@ -43,7 +43,7 @@ def test_upgrade_names_an_unsupported_distribution(directory: Path) -> None:
     assert "Update the package lists" not in output
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_deploy_names_the_supported_distributions(directory: Path) -> None:
     own = {
         "ansible_connection": "local",

@@ -110,12 +110,14 @@ def test_table_has_every_public_role():
         assert "deploy.md#shared-variables" in readme
 
 
+@pytest.mark.nightly
 def test_roles_work_without_facts(directory):
     forget = {"pre_tasks": [{"ansible.builtin.meta": "clear_facts", "tags": "always"}]}
     outputs = run_plays(directory, {role: play_of(role, **forget) for role in ROLES})
     assert {role: output for role, output in outputs.items() if FAILED in output} == {}
 
 
+@pytest.mark.nightly
 def test_missing_group_gets_the_lines_to_add(directory):
     outputs = run_plays(directory, {role: play_of(role) for role in ROLES}, groups=[])
     for role, output in outputs.items():
@@ -124,6 +126,7 @@ def test_missing_group_gets_the_lines_to_add(directory):
     assert "ovn_central: {children: {machines: {}}}" in outputs["ovn_databases"]
 
 
+@pytest.mark.nightly
 def test_variables_that_other_hosts_cannot_see_are_refused(directory):
     plays = {}
     for role, row in ROLES.items():
@@ -144,6 +147,7 @@ def test_variables_that_other_hosts_cannot_see_are_refused(directory):
         assert f"{variable} is '{value}' in this play or role" in output, output
 
 
+@pytest.mark.nightly
 def test_override_that_other_roles_do_not_follow(directory):
     listener = {"ovn_databases_listen_addresses": ["127.0.0.2"]}
     plays = {
@@ -162,6 +166,7 @@ def test_override_that_other_roles_do_not_follow(directory):
     assert FAILED not in outputs["shared name"]
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(("datapath", "is_refused"), [("netdev", True), ("system", False)])
 def test_ipsec_alone_checks_the_datapath(directory, datapath, is_refused):
     program = directory / "ovs-vsctl"
@@ -195,6 +200,7 @@ def test_serial(directory):
         assert ROLES[role].with_serial in output
 
 
+@pytest.mark.nightly
 def test_hosts_outside_the_groups(directory):
     """Only c1 is in ovn_central. No other host gets full access by omission."""
     own = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable, "ovn_address": "127.0.0.1"}
@@ -217,6 +223,7 @@ def test_hosts_outside_the_groups(directory):
         assert "ovn_chassis: {children: {machines: {}}}" in outputs[name]
 
 
+@pytest.mark.nightly
 def test_role_for_some_hosts_of_the_play(directory):
     (directory / "central.yml").write_text(yaml.safe_dump({"ovn_central": {"hosts": {"h2": None}}}))
     play = play_of("ovn_databases")
@@ -226,6 +233,7 @@ def test_role_for_some_hosts_of_the_play(directory):
     assert FAILED not in output
 
 
+@pytest.mark.nightly
 def test_addresses_from_facts_of_hosts_outside_the_play(directory):
     """The central host is read. The other chassis stays unknown, which must not stop the filter."""
     own = {
@@ -254,6 +262,7 @@ def test_chassis_of_databases_that_are_managed_elsewhere_needs_no_group(director
     assert not re.search(r"ovn_\w+ group", output)
 
 
+@pytest.mark.nightly
 def test_free_strategy_is_refused(directory):
     plays = {"free": play_of("ovn_databases", strategy="ansible.builtin.free")}
     assert "Set strategy: linear" in run_plays(directory, plays, hosts=["h1", "h2", "h3"])["free"]

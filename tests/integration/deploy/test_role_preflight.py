@@ -82,7 +82,7 @@ def test_no_second_authority_beside_other_hosts(directory: Path) -> None:
     assert "but h2 already have certificates" in run_role(directory, "ovn_pki", hosts="h1", ovn_address="127.0.0.1")
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_certificates_that_open_vswitch_overrides(directory: Path) -> None:
     local = Ovsdb(directory, schemas("vswitch")[0])
     local.ctl("set-ssl", "/other/key.pem", "/other/cert.pem", "/other/ca.pem")

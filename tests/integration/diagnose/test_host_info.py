@@ -39,6 +39,7 @@ def _host(directory: Path, nb: Ovsdb, sb: Ovsdb, monkeypatch: pytest.MonkeyPatch
     host.stop()
 
 
+@pytest.mark.nightly
 def test_connections_and_rule_usage(host: ContainerHost, nb: Ovsdb, directory: Path) -> None:
     nb.ctl("acl-add", "web", "from-lport", "1", "icmp4", "allow-related")
     for number in (1, 2):

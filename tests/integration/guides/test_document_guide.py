@@ -180,6 +180,7 @@ def test_from_empty_to_drift(repository: Repository, nb: Ovsdb) -> None:
     repository.play("drift", ovn_managed_elsewhere=["Logical_Switch_Port.tag_request"])
 
 
+@pytest.mark.nightly
 def test_preview_and_test_in_a_copy(repository: Repository, nb: Ovsdb) -> None:
     repository.fill()
     assert "No connection opens or closes." in repository.play("preview.yml")
@@ -198,9 +199,8 @@ def test_preview_and_test_in_a_copy(repository: Repository, nb: Ovsdb) -> None:
     ]
 
 
-@pytest.mark.parametrize(
-    "core", [OLDEST_CORE, pytest.param(NEWEST_CORE, marks=pytest.mark.nightly)], ids=["oldest", "newest"]
-)
+@pytest.mark.nightly
+@pytest.mark.parametrize("core", [OLDEST_CORE, NEWEST_CORE], ids=["oldest", "newest"])
 def test_rollback_and_undo(repository: Repository, directory: Path, core: Path) -> None:
     """An ACL of another team breaks an expectation after the test in the sandbox.
 
@@ -264,6 +264,7 @@ def test_rollback_keeps_changes_of_others(repository: Repository, nb: Ovsdb) -> 
     assert nb.row("Logical_Switch_Port", ["name", "==", "web-2"])["port_security"] == "02:00:00:00:00:99"
 
 
+@pytest.mark.nightly
 def test_network_definition(repository: Repository, nb: Ovsdb, directory: Path) -> None:
     """The network has two files, and runs beside a document.
 

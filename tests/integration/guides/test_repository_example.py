@@ -60,7 +60,7 @@ def test_github(repository: Path) -> None:
     assert "3306" in (repository / "changes.txt").read_text()
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_quiet_output(repository: Path) -> None:
     """The example's ansible.cfg hides the tasks that change nothing, but no progress, warning or answer."""
     network = repository / "documents/shop/network.yml"

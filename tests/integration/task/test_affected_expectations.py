@@ -189,6 +189,7 @@ def test_broken_expectation_of_another_team(runs):
     runs.apply(**settings, fails="1 of 2 expectations were not met")
 
 
+@pytest.mark.nightly
 def test_new_sender_in_a_peer_breaks_an_exclusive_expectation(runs):
     senders = {"workloads": ["t0-web", "t0-app", "t1-web", "t1-app"], "internet": True}
     only = {"from": senders, "to": {"workloads": ["t1-web"]}, "expect": "only", "ip_version": 4}

@@ -94,6 +94,7 @@ def test_every_playbook_begins_with_the_checks() -> None:
             path = path.parent / next(value for key, value in first.items() if key.endswith("import_playbook"))
 
 
+@pytest.mark.nightly
 def test_runs_without_hosts_fail(directory: Path) -> None:
     (directory / "hosts.yml").write_text(yaml.safe_dump(HOSTS))
     (directory / "chassis.yml").write_text(yaml.safe_dump(CHASSIS_ONLY))

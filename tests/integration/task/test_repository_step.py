@@ -239,7 +239,7 @@ def change_lines(lines: list[str]) -> list[str]:
 
 
 @pytest.mark.generated
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.parametrize("seed", SEEDS)
 def test_review_answer_and_database_agree(runs: RepositoryRuns, site: Networks, seed: int) -> None:
     chance = random.Random(seed)

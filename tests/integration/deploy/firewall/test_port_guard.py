@@ -326,7 +326,7 @@ def test_other_roles_only_add_to_an_existing_filter(host: Host) -> None:
     assert not host.guard(**addition)["changed"]
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_changes_by_other_programs(host: Host) -> None:
     """The list of `nft` has another order than the file, and ranges for adjacent addresses."""
     refused = [

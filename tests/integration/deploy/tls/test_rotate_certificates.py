@@ -73,7 +73,8 @@ sys.exit(playbook.returncode)
 """
 
 
-@pytest.mark.parametrize("leaked", [pytest.param(False, marks=pytest.mark.nightly), True])
+@pytest.mark.nightly
+@pytest.mark.parametrize("leaked", [False, True])
 def test_ca_is_replaced_everywhere(directory: Path, leaked: bool) -> None:
     old = CertificateAuthority(directory, "old")
     for owner, name in OWNERS.items():

@@ -104,6 +104,7 @@ def explain(site: Site, to: str, *options: str, status: int = 0) -> str:
     return output
 
 
+@pytest.mark.nightly
 def test_healthy(site: Site) -> None:
     output = explain(site, "db-1")
     assert "web-1 -> db-1, icmp: no cause found." in output, output
@@ -278,6 +279,7 @@ def test_command_of_the_guide(site: Site) -> None:
     assert not any(f"[{name}]" in output for name in site.chassis), output
 
 
+@pytest.mark.nightly
 def test_question_without_a_sender(site: Site) -> None:
     ((status, output),) = run_playbooks(site.directory, [["-ihosts.yml", "northbound.ovn.explain", "-eto=db-1"]])
     assert status == 0, output

@@ -81,10 +81,12 @@ def test_each_kind_of_sender(remotes):
     assert result["summary"][-1].split(None, 1) == ["Proven", "Nobody else can."]
 
 
+@pytest.mark.nightly
 def test_one_port(remotes):
     assert {tuple(line["ports"]) for line in senders(remotes, "db", destination_port=5432)["senders"]} == {("5432",)}
 
 
+@pytest.mark.nightly
 def test_nobody(remotes):
     result = senders(remotes, "vault")
     assert (result["senders"], result["summary"][-1].split(None, 1)) == ([], ["Proven", "Nobody can."])
@@ -96,6 +98,7 @@ def test_load_balancer(remotes):
     assert "internet" in {line["kind"] for line in lines}
 
 
+@pytest.mark.nightly
 def test_sender_without_port_security_can_forge_an_address(site, remotes):
     assert not any("web-1" in line["logical_ports"] for line in senders(remotes, "cache")["senders"])
     security = site.nb.row("Logical_Switch_Port", ["name", "==", "web-1"])["port_security"]
@@ -121,6 +124,7 @@ ALL_SENDERS = {**WEB, "workloads": ["probe"], "addresses": ["198.51.100.0/24"]}
 SQL = {"protocol": "tcp", "destination_ports": [5432]}
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(
     ("expectation", "verdict", "words"),
     [

@@ -70,13 +70,14 @@ def test_fixed_definitions(directory: Path, monkeypatch: pytest.MonkeyPatch, rel
     assert_agreement(directory, release, seed)
 
 
-@pytest.mark.also_on_sid
+@pytest.mark.nightly
 @pytest.mark.parametrize("seed", FIXED_EDIT_SEEDS)
 @pytest.mark.parametrize("release", suites())
 def test_fixed_edits(directory: Path, release: str, seed: int) -> None:
     assert_agreement_after_edits(directory, release, seed)
 
 
+@pytest.mark.nightly
 def test_floating_ip_for_a_backend_that_has_connected_to_itself(directory: Path) -> None:
     assert_agreement_after_edits(directory, list(suites())[-1], 7004)
 
@@ -96,9 +97,8 @@ def test_new_edits(directory: Path, release: str, seed: int) -> None:
     assert_agreement_after_edits(directory, release, seed)
 
 
-@pytest.mark.parametrize(
-    "seed", [seed if seed == 15 else pytest.param(seed, marks=pytest.mark.nightly) for seed in range(50)]
-)
+@pytest.mark.nightly
+@pytest.mark.parametrize("seed", range(50))
 def test_who_can_reach_a_workload(directory: Path, monkeypatch: pytest.MonkeyPatch, seed: int) -> None:
     release = list(suites())[-1]
     install(release, monkeypatch)

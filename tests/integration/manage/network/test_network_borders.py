@@ -336,7 +336,7 @@ def _is_named(
 
 @pytest.mark.generated
 @pytest.mark.parametrize("seed", SEEDS)
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_deny_rules_hold_on_every_way(site: Site, seed: int) -> None:
     hub = Created(site, HUB)
     network = Created(site, random_lab(random.Random(seed)))

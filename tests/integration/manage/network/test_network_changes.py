@@ -358,7 +358,7 @@ def _words_of_changes(lines: list[str]) -> Counter[str]:
     return Counter(re.findall(r"[\w.-]+", " ".join(changed).replace("without", "with")))
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_edits_and_their_rollbacks(site: Networks) -> None:
     run(site, BANK)
     wrong = []
@@ -460,7 +460,7 @@ def test_many_workloads_share_a_line(site: Networks) -> None:
 
 @pytest.mark.generated
 @pytest.mark.parametrize("seed", range(int(os.environ.get("NETWORK_SEEDS", "1"))))
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_random_changes(site: Networks, seed: int) -> None:
     chance = random.Random(seed)
     network = network_changes.first_network("a")

@@ -82,7 +82,7 @@ def losses(result: dict[str, Any]) -> str:
     return "".join([*texts_of(result, "network_loss"), *texts_of(result, "backup_written")])
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_losses_are_named_and_undone(site: Networks) -> None:
     site.apply(BANK)
     before = site.export()

@@ -21,7 +21,7 @@ SEEDS = range(int(os.environ.get("NETWORK_SEEDS", "1")))
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_random_changes_from_two_processes(bench: Bench, sb: Ovsdb, seed: int) -> None:
     add_site(sb)
     site = Networks(bench.db, sb)

@@ -104,7 +104,7 @@ def _create_change_and_remove(number: int, remotes: dict[str, Any]) -> list[tupl
     ]
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_twenty_runs_change_children_of_one_switch(bench: Bench) -> None:
     bench.db.ctl("ls-add", "web")
     results = run_concurrently(

@@ -206,7 +206,7 @@ def test_task_in_the_interconnection(ic_bench: Bench, entity: Entity, case: Case
     _check(Table(ic_bench, entity), case)
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @each_property
 @_each(entity for entity in NORTHBOUND if entity.table in BY_TABLE)
 def test_document(bench: Bench, entity: Entity, case: Case) -> None:

@@ -139,7 +139,7 @@ def test_row_module(bench):
     bench.run("row", steps)
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_twenty_hosts_at_once(bench):
     switches = [{"name": f"s{number}", "ports": [{"name": f"p{number}"}]} for number in range(RUNS)]
     bench.module("topology", {"document": {"logical_switches": switches}})

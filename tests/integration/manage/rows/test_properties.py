@@ -76,7 +76,7 @@ def _apply(db: Ovsdb, client: Client, entity: Entity, arguments: dict[str, Any])
     return True
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @each_entity
 def test_random_values_round_trip(bench: Bench, entity: Entity) -> None:
     _round_trip(bench.db, entity)

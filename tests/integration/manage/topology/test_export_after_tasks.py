@@ -32,7 +32,7 @@ REMOVABLE = [(table, names[0]) for table, names in NAMES.items() if table in BY_
 GATE = Acceptance(None, "accept_warnings").gate
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @pytest.mark.generated
 @pytest.mark.parametrize("entity", TABLES, ids=lambda entity: entity.table)
 def test_random_tasks(nb: Ovsdb, entity: Entity) -> None:

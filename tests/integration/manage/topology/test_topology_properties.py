@@ -108,7 +108,7 @@ def _apply(db: Ovsdb, document: Document, ownership: Ownership = NOBODY) -> Topo
     return done
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 @each_place
 def test_any_document_round_trips(bench: Bench, place: str) -> None:
     db, seen = bench.db, Counter[bool]()

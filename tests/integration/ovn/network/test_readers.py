@@ -97,6 +97,7 @@ def test_running_site(site: Site, name: str) -> None:
     assert not GENERATED.search(restored), restored
 
 
+@pytest.mark.nightly
 def test_preview(name: str) -> None:
     change = {"base_document": definition(name), "document": definition(name, SSH), "fail_on": ["opened"]}
 

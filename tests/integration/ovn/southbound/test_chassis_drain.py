@@ -311,7 +311,7 @@ def test_physical_network_during_a_failover(site: Site) -> None:
             chassis.controller.resume()
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_daemons_that_stop_after_the_drain(site: Site) -> None:
     nbctl(site, "lrp-del-gateway-chassis edge-public gw3")
     drain(site, "gw1")

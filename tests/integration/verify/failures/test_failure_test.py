@@ -537,7 +537,7 @@ def test_wrong_options(file: str, options: Result, message: str, monkeypatch: py
     assert result["failure"]["code"] == "invalid_value"
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_playbook(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The playbook tests the network of a central host, and leaves no file behind."""
     install(NEWEST, monkeypatch)

@@ -69,6 +69,7 @@ def public(*rules: dict[str, Any], **keys: Any) -> dict[str, Any]:
     return team("shop", workloads={"web-1": {"groups": ["web"], **keys}}, security_groups={"web": list(rules)})
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("ports", [{"ports": 443}, {}], ids=["expected", "all"])
 def test_both_directions(ports: dict[str, int]) -> None:
     rules = [{"direction": direction, "protocol": "tcp", **ports} for direction in ("ingress", "egress")]
@@ -119,6 +120,7 @@ def test_invalid_range(text: str) -> None:
 OFFICE = "203.0.113.16/28"
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(("ssh_from", "fails"), [(OFFICE, False), ("203.0.113.0/27", True), ("0.0.0.0/0", True)])
 def test_source_range(ssh_from: str, fails: bool) -> None:
     """Both ports are in one result, but only one of them may be open to everybody."""
@@ -129,6 +131,7 @@ def test_source_range(ssh_from: str, fails: bool) -> None:
     assert bool(result.get("failed")) is fails, result["summary"]
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(("last", "fails"), [(31, False), (30, True)])
 def test_destination_range(last: int, fails: bool) -> None:
     ntp = {"direction": "egress", "protocol": "udp", "ports": [123], "to": OFFICE}
@@ -136,6 +139,7 @@ def test_destination_range(last: int, fails: bool) -> None:
     assert bool(result.get("failed")) is fails, result["summary"]
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize(("addresses", "fails"), [("10.1.0.0/24", False), ("10.1.0.10/31", True)])
 def test_range_with_workloads(addresses: str, fails: bool) -> None:
     workloads: dict[str, Any] = {f"web-{number}": {"address": f"10.1.0.{number}"} for number in (10, 11, 12, 13)}

@@ -165,6 +165,7 @@ def assert_same_as_in_full(monkeypatch: pytest.MonkeyPatch, before: Result, afte
     assert listed(result) == listed(preview(before, after))
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("shape", [shapes.subnets, shapes.balancers])
 def test_alike_subnets_and_load_balancers(monkeypatch: pytest.MonkeyPatch, omitted: set[str], shape: Any) -> None:
     before = shape(5)

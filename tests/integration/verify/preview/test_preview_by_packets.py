@@ -175,7 +175,7 @@ def test_copy_without_chassis(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -
     )
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_what_may_be_opened_counts_as_opened(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     release, change = list(suites())[-1], (routed(), routed(DNS))
     for document in change:

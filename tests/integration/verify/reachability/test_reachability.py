@@ -365,7 +365,7 @@ def test_wrong_input(site: Site, expectation: Result, code: str | None, words: t
         assert word in result["msg"]
 
 
-@pytest.mark.slow
+@pytest.mark.nightly
 def test_two_tiers(directory: Path) -> None:
     """The tests of the example network pass, and fail when the network is broken."""
     release = list(suites())[-1]

@@ -94,6 +94,7 @@ def test_path_to_a_shared_address(site: Site) -> None:
     assert run_module("path_info", {**question, "destination_port": 22}, warnings=True)["cause"]["code"] == "acl"
 
 
+@pytest.mark.nightly
 def test_routed_address_of_another_network(site: Site) -> None:
     uplink = {"network": "public", "gateway": "192.168.250.1/24", "addresses": "198.51.100.8/29", "chassis": ["gw1"]}
     left = team("left", workloads={"client": {}})
@@ -171,6 +172,7 @@ def behind_a_gateway(way: str, *rules: dict[str, Any]) -> dict[str, Any]:
     return network
 
 
+@pytest.mark.nightly
 @pytest.mark.parametrize("answer_by", ["packets", "simulation"])
 @pytest.mark.parametrize("way", ["gateway", "route"])
 def test_internet_behind_a_workload(way: str, answer_by: str) -> None:
