@@ -31,7 +31,7 @@ demo-host:  ## add the host h3 to the demo
 test:  ## run the tests for every change: quick linters, unit tests, each module, one lab scenario
 	@tools/test $(LAYERS)
 
-test-releases:  ## run the rest: ansible-lint, sanity, slow tests, other releases of OVN, Debian, ansible-core and Python
+test-releases:  ## run the rest: ansible-lint, sanity, slow tests, other releases of OVN, ansible-core and Python
 	@tools/test releases
 
 test-long:  ## test the operations of a running deployment, with traffic and faults, and repeat tests more broadly

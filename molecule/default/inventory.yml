@@ -5,8 +5,6 @@ all:
     lab_prefix: ovn-default
     lab_suite: trixie
     lab_net: "10.191"
-    lab_verify_nightly:
-      [recorded, rule_usage, refuse_settings, refuse_shape, refuse_inventory, refuse_chassis, tags, interrupted, changed_option, preview, absent, stt]
 
 ovn_central:
   hosts:

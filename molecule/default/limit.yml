@@ -24,8 +24,8 @@
         argv: "{{ lab_deploy + ['--limit=h1', '-e', {'ovn_firewall_clients': ovn_firewall_clients + [lab_new]} | to_json] }}"
       register: lab_runs
       changed_when: false
-      # If the check `absent` has locked out h2, the first run also gives h1 the new certificate of the CA.
-      loop: ["changed={{ 1 if 'absent' in lab_left_out else 2 }} ", "changed=0 "]
+      # The check `absent` has locked out h2, so the first run also gives h1 the new certificate of the CA.
+      loop: ["changed=2 ", "changed=0 "]
       failed_when: lab_runs.rc != 0 or item not in lab_runs.stdout
       delegate_to: localhost
       environment: "{{ lab_output }}"

@@ -7,7 +7,6 @@
 
 - name: Check STT tunnels
   ansible.builtin.import_playbook: ../resources/playbooks/stt.yml
-  when: "'stt' not in lab_left_out"
 
 # Last, because it removes OVN.
 - name: Check the daily operations

@@ -87,8 +87,6 @@ lab:
        releases]
     lab_verify_operation:
       [rbac, tls, guard, examples, refuse_settings, refuse_shape, refuse_inventory, tags, interrupted, changed_option, preview, failover, absent]
-    # CI runs a short version of two scenarios, without their checks in `lab_verify_nightly`.
-    lab_left_out: "{{ lab_verify_nightly if lookup('ansible.builtin.env', 'OVN_LAB_SHORT') else [] }}"
     lab_closed: {name: db-1, host: h2, address: 10.2.0.11}
     lab_open: {name: web-1, host: h1, address: 10.1.0.11}
     lab_absent_stopped: false

@@ -27,6 +27,5 @@ lab:
     lab_tunnel: {name: VXLAN, port: 4789}
     # In plain TCP; what verify.yml looks at with TLS, it says itself.
     lab_verify: [network, tunnel, acl, acl_stateful, routing, snat, load_balancer, dhcp, reachability, document, releases, plain]
-    lab_verify_nightly: [acl, acl_stateful, routing, snat, load_balancer, dhcp, reachability, document, rbac, tls, absent]
     lab_verify_chassis: []
     lab_absent_stopped: true

@@ -11,7 +11,7 @@
   tasks:
     - name: Verify one behaviour
       ansible.builtin.include_tasks: "../verify/{{ lab_behaviour }}.yml"
-      loop: "{{ lab_verify | reject('in', lab_left_out) }}"
+      loop: "{{ lab_verify }}"
       loop_control:
         loop_var: lab_behaviour
 
@@ -22,6 +22,6 @@
   tasks:
     - name: Verify one behaviour
       ansible.builtin.include_tasks: "../verify/{{ lab_behaviour }}.yml"
-      loop: "{{ lab_verify_chassis | reject('in', lab_left_out) }}"
+      loop: "{{ lab_verify_chassis }}"
       loop_control:
         loop_var: lab_behaviour
