@@ -82,6 +82,15 @@
     - name: Remove departing members
       when: __ovn_no_host_has_failed
       block:
+        # The servers must see it disconnect before they close their ports to its host. Otherwise it keeps the lock of the active instance.
+        - name: Stop ovn-northd on departing hosts
+          ansible.builtin.systemd_service:
+            name: ovn-northd
+            state: stopped
+          register: __ovn_northd_stopped
+          failed_when: __ovn_northd_stopped is failed and 'Could not find the requested service' not in __ovn_northd_stopped.msg # a reinstalled host
+          when: inventory_hostname in __ovn_steps.going
+
         # They stop first, so that the other members see them as dead. Their files move aside only after the removal, because an interrupted run needs the
         # server IDs in them.
         - name: Stop members that are cut off from their cluster
@@ -171,31 +180,7 @@
     __ovn_part_of_operation: true
     ovn_deploy_central: ovn_central{{ ':!ovn_central' if ansible_check_mode and __ovn_plan.again else __ovn_not_unreachable }}
     __ovn_plan: "{{ hostvars[groups['ovn_central'] | first].__ovn_steps }}"
-
-# Only now, because the servers must see the ovn-northd of a departing host disconnect.
-- name: Close the database ports to removed members
-  hosts: ovn_central{{ __ovn_not_unreachable }}
-  strategy: ansible.builtin.linear
-  become: true
-  gather_facts: false
-  any_errors_fatal: true
-  vars_files: [../vars/hosts.yml, ../vars/together.yml]
-  tasks:
-    - name: Close the database ports to removed members
-      when: __ovn_no_host_has_failed and __ovn_steps.going | length > 0 and not ansible_check_mode
-      block:
-        - name: Filter the database ports
-          ansible.builtin.include_role:
-            name: northbound.ovn.ovn_firewall
-            tasks_from: guard
-          vars:
-            __ovn_firewall_groups: "{{ groups | combine({'ovn_central': groups['ovn_central'] | reject('in', __ovn_steps.going) | list}) }}"
-          when: inventory_hostname not in __ovn_steps.going
-      rescue:
-        - name: End with the reason
-          ansible.builtin.import_tasks: ../tasks/stopped.yml
-          vars:
-            __ovn_state: The departing members are removed, but may still reach the database ports.
+    __ovn_remaining_groups: "{{ groups | combine({'ovn_central': groups['ovn_central'] | reject('in', __ovn_plan.going) | list}) }}"
 
 - name: Report the result
   hosts: ovn_central:ovn_chassis{{ __ovn_others }}

@@ -44,10 +44,13 @@
   ansible.builtin.include_tasks: operate.yml
   vars: {operation: {playbook: remove_member, members: five, options: ["-eovn_host=c4,c5"], changes: false}}
 
-- name: Deploy without the removed hosts, which the other members refuse from now on
-  ansible.builtin.include_tasks: operate.yml
-  vars: {operation: {playbook: deploy, members: three, changes: true, says: "Refuse hosts that may not reach the databases"}}
+- name: Check that the removed host no longer reaches the unrestricted ports
+  ansible.builtin.command: python3 /opt/lab/reach.py {{ hostvars.c5.ovn_address }} {{ hostvars.c1.ovn_address }} 6641/tcp 6642/tcp 16642/tcp 6643/tcp 6644/tcp
+  register: lab_reached
+  changed_when: false # it only connects
+  failed_when: lab_reached.stdout | from_json != ['6642/tcp']
+  delegate_to: c5
 
-- name: Check that nothing is left to change
+- name: Check that a deployment without the removed hosts changes nothing
   ansible.builtin.include_tasks: operate.yml
   vars: {operation: {playbook: deploy, members: three, changes: false}}

@@ -13,8 +13,7 @@ __ovn_firewall_list:
         - {name: northbound-ovn-guard.service, running: null} # loads the rules when the host starts
 
 # The hosts with databases, and whether this host guards their ports.
-__ovn_firewall_groups: "{{ groups }}" # remove_member omits the departing hosts
-__ovn_firewall_servers: "{{ __ovn_firewall_groups['ovn_central'] | default([]) + groups['ovn_interconnect'] | default([]) }}"
+__ovn_firewall_servers: "{{ groups['ovn_central'] | default([]) + groups['ovn_interconnect'] | default([]) }}"
 __ovn_firewall_first_server: "{{ ansible_play_batch | select('in', __ovn_firewall_servers) | first }}"
 __ovn_firewall_refuses: "{{ inventory_hostname in __ovn_firewall_servers and ovn_firewall_refuse != 'nobody' }}"
 
@@ -60,6 +59,9 @@ __ovn_firewall_sources: {chassis: "{{ ovn_firewall_chassis }}", clients: "{{ ovn
 __ovn_firewall_neighbors: >-
   {{ ovn_bgp_neighbors | default([]) | map(attribute='address') | list if __ovn_firewall_speaks_bgp else [] }}
 __ovn_firewall_speaks_bgp: "{{ ovn_bgp_as | default(0) is truthy and (ovn_bgp_evpn | default({}) is truthy or ovn_controller_gateway | default(0) | bool) }}"
+
+# remove_member omits the departing hosts.
+__ovn_firewall_groups: "{{ __ovn_remaining_groups | default(groups) }}"
 
 # Who may reach the databases. This reads the addresses of all hosts, so tasks store it in __ovn_firewall_access.
 __ovn_firewall_current_access: >-
