@@ -98,8 +98,12 @@ def uses_tls(site):
     return "ssl:" in site.shell("h1", "ovs-vsctl get Open_vSwitch . external_ids:ovn-remote")
 
 
+def set_tls(site, wanted):
+    site.set_variables(ovn_tls=wanted, ovn_accept_warnings=[] if wanted else ["databases_without_tls"])
+
+
 def test_convert(site):
-    interrupt(site, "convert", lambda: site.set_variables(ovn_tls=not uses_tls(site)), CENTRAL + CHASSIS)
+    interrupt(site, "convert", lambda: set_tls(site, not uses_tls(site)), CENTRAL + CHASSIS)
 
 
 def deploy_like_kolla(site):
@@ -109,7 +113,7 @@ def deploy_like_kolla(site):
 
 
 def test_take_over(site):
-    site.set_variables(ovn_tls=False)
+    set_tls(site, False)
     site.playbook("convert")
     interrupt(site, TAKE_OVER, lambda: deploy_like_kolla(site), CENTRAL, lambda: site.playbook("deploy"))
 

@@ -23,10 +23,11 @@
     state: absent
     purge: true
     autoremove: true
+    allow_change_held_packages: true
   when: inventory_hostname in groups['ovn_central']
 
 - name: Remove the files of the roles
-  ansible.builtin.shell: rm -rf /var/lib/ovn /etc/systemd/system/ovn-*
+  ansible.builtin.shell: systemctl disable --now ovn-watcher && rm -rf /var/lib/ovn /etc/systemd/system/ovn-*
   changed_when: true
   when: inventory_hostname in groups['ovn_central']
 
