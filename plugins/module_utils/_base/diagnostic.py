@@ -79,7 +79,8 @@ def condensed(diagnostics: Iterable[Diagnostic]) -> list[Diagnostic]:
 
 def accepted_line(accepted: Sequence[Diagnostic]) -> str:
     """Return the one line that replaces the accepted warnings."""
-    return f"{counted(len(accepted), 'accepted warning')}: {few(sorted({warning.code for warning in accepted}))}"
+    distinct = set(accepted)  # several hosts can report the same warning
+    return f"{counted(len(distinct), 'accepted warning')}: {few(sorted({warning.code for warning in distinct}))}"
 
 
 def split_accepted(

@@ -149,5 +149,15 @@ def test_third_vote_replaces_fencing() -> None:
     assert pacemaker_lines({"rc": 0, "stdout": status, "quorum": "Expected votes:   3"}) == []
 
 
+def test_finding_of_both_hosts_is_accepted_once() -> None:
+    status = CRM_MON.replace('stonith-enabled="true"', 'stonith-enabled="false"')
+    first = {"observed": {"pacemaker": {"rc": 0, "stdout": status, "quorum": "Expected votes:   2"}}}
+    site = CheckedSite({host: {"__ovn_health_first": first} for host in ADDRESSES}, {"ovn_central": list(ADDRESSES)})
+    report = HealthReport()
+    check_pacemaker(report, site)
+    report.accept(lambda _finding: True)
+    assert "1 accepted warning: pacemaker_without_fencing" in report.result()["lines"]
+
+
 def test_stopped_pacemaker() -> None:
     assert pacemaker_lines({"rc": 102, "stdout": ""})[0].startswith("PROBLEM  c1: Pacemaker is not running")
