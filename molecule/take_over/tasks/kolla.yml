@@ -26,8 +26,15 @@
     allow_change_held_packages: true
   when: inventory_hostname in groups['ovn_central']
 
+- name: Stop the watcher, which kolla-ansible does not have
+  ansible.builtin.systemd_service:
+    name: ovn-watcher
+    state: stopped
+    enabled: false
+  when: inventory_hostname in groups['ovn_central']
+
 - name: Remove the files of the roles
-  ansible.builtin.shell: systemctl disable --now ovn-watcher && rm -rf /var/lib/ovn /etc/systemd/system/ovn-*
+  ansible.builtin.shell: rm -rf /var/lib/ovn /etc/systemd/system/ovn-*
   changed_when: true
   when: inventory_hostname in groups['ovn_central']
 
