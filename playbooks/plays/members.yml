@@ -159,13 +159,13 @@
             __ovn_pki_removed_in_use: "{{ __ovn_hosts if __ovn_steps.changes else [] }}"
           when: __ovn_operation == 'remove' or __ovn_steps.changes
 
+        # After an interrupted run, only these keys show that a lock-out is due.
         - name: Delete the keys of reachable hosts
           ansible.builtin.include_role:
             name: northbound.ovn.ovn_pki
-            tasks_from: delete_keys
-          when:
-            - inventory_hostname in __ovn_steps.going
-            - __ovn_pki_authority.authorities | default([]) | length > 0
+            tasks_from: depart
+          vars: {__ovn_pki_was_in_use: false}
+          when: inventory_hostname in __ovn_steps.going
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: ../tasks/stopped.yml

@@ -37,6 +37,10 @@
   loop: [6641, 16642, 6643, 6644]
   delegate_to: c3
 
+- name: Check that a second run changes nothing
+  ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
+  vars: {run: {playbook: remove_member, options: [-eovn_host=c3], changes: false, says: already have the wanted state}}
+
 - name: Add c3 again
   ansible.builtin.include_tasks: ../../resources/tasks/playbook.yml
   vars: {run: {playbook: add_member, options: [-eovn_host=c3], changes: true}}

@@ -65,7 +65,7 @@
     name: northbound.ovn.ovn_pki
     tasks_from: depart
   vars:
-    __ovn_pki_was_in_use: "{{ __ovn_databases_plan.actions.OVN_Southbound[inventory_hostname].action in ['leave', 'retire'] }}"
+    __ovn_pki_was_in_use: "{{ __ovn_databases_found.members.OVN_Southbound.storage != 'none' }}"
   when:
     - ovn_databases_state == 'absent'
     - ovn_databases_tls | bool and __ovn_databases_group == 'ovn_central'

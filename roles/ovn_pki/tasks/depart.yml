@@ -10,10 +10,18 @@
         get_checksum: false
       register: __ovn_pki_key
 
+    - name: Find the host's copy of the CA key
+      ansible.builtin.stat:
+        path: "{{ ovn_pki_ca_directory }}/ca-key.pem"
+        get_checksum: false
+      register: __ovn_pki_ca_key_left
+      when: __ovn_names_leaves_central
+
     - name: Lock out the certificates of the host
       ansible.builtin.include_tasks: "{{ role_path }}/tasks/lock_out.yml"
       vars:
-        __ovn_pki_has_unused_key: "{{ __ovn_pki_key.stat.exists and __ovn_names_kept_groups | length == 0 }}"
+        __ovn_pki_has_unused_key: >-
+          {{ (__ovn_pki_key.stat.exists and __ovn_names_kept_groups | length == 0) or __ovn_pki_ca_key_left.stat.exists | default(false) }}
         __ovn_pki_removed_hosts: ["{{ inventory_hostname }}"]
         __ovn_pki_removed_names: "{{ [ovn_pki_common_name, ovn_controller_system_id | default(ovn_pki_common_name)] | map('string') }}"
         __ovn_pki_removed_in_use: "{{ [inventory_hostname] if __ovn_pki_was_in_use | bool or __ovn_pki_has_unused_key else [] }}"

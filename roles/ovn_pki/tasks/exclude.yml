@@ -8,7 +8,10 @@
 
 - name: Update the CA and the servers, once for all hosts of the play
   vars:
-    __ovn_pki_newly_removed: "{{ ansible_play_hosts | map('extract', hostvars, '__ovn_pki_entries') | select('defined') | combine }}"
+    # The highest count of a name wins, because a host can still have the entries of an earlier step.
+    __ovn_pki_newly_removed: >-
+      {{ ansible_play_hosts | map('extract', hostvars, '__ovn_pki_entries') | select('defined') | map('dict2items') | flatten | sort(attribute='value')
+         | items2dict }}
   block:
     - name: Record the removed hosts in the CA
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/update_ca.yml"

@@ -36,7 +36,7 @@ def prepare(
     addresses: the Raft address of every host that is in the inventory.
     seen: what internal_ovsdb_member_info found on each of them that this run reaches.
     """
-    result: dict[str, list[str]] = {"leave": [], "aside": [], "remove": [], "refusals": [], "notes": []}
+    result: dict[str, list[str]] = {"leave": [], "aside": [], "remove": [], "refusals": [], "notes": [], "advice": []}
     try:
         status = _view(operation, hosts, addresses, seen)
         if operation != "add":
@@ -221,7 +221,7 @@ def _plan_next_deploy(
     result["notes"] += [f"{database}: {host} leaves the cluster." for host in result["leave"]]
     result["notes"] += [f"{database}: the dead server {sid} is removed." for sid in result["remove"]]
     result["notes"] += [f"{database}: {host} joins the cluster at {staying[host]}." for host in joining]
-    result["notes"] += [warning.text for warning in then["warnings"]]
+    result["advice"] += [warning.text for warning in then["warnings"]]
     unnamed = [host for host in joining if host not in hosts]
     if unnamed and not (operation == "replace" and any(host not in after for host in hosts)):
         raise _Refused(

@@ -98,6 +98,15 @@ def test_nothing_to_do() -> None:
         assert result["notes"] == ["The members already have the wanted state."]
 
 
+def test_advice_is_no_change() -> None:
+    """A change locks out the certificates of the hosts."""
+    for operation, host, also in (("remove", "c3", ["c3"]), ("replace", "c2", [])):
+        result = steps(operation, host, "c1 c2", also=also)
+        assert not result["changes"]
+        assert result["notes"][0] == "The members already have the wanted state."
+        assert "even number" in result["notes"][1]
+
+
 def test_a_host_without_a_member_is_added() -> None:
     result = steps("add", "c2 c3", "c1", also=["c2", "c3"])
     assert result["refusals"] == []
