@@ -6,7 +6,6 @@
     lab_repository: "{{ lab_cache }}/{{ lab_prefix }}-documents"
     lab_apply:
       ovn_documents: "{{ lab_cache }}/{{ lab_prefix }}-documents"
-      ovn_allow_interruptions: db-1
       ovn_expectations:
         - {name: web reaches the database, from: {ports: [web-1]}, to: {ports: [db-1]}, protocol: tcp, destination_ports: [80], expect: allow}
 
@@ -35,7 +34,7 @@
 - name: Start the streams
   ansible.builtin.include_tasks: ../streams/begin.yml
 
-- name: Write a document that requests the wrong chassis for db-1
+- name: Write a document that expects another interface for db-1
   ansible.builtin.copy:
     dest: "{{ lab_repository }}/shop/network.json"
     content: "{{ lab_before.document | to_json | replace(lab_port, lab_port ~ ', ' ~ lab_mistake) }}"
@@ -44,7 +43,7 @@
   vars:
     <<: *controller
     lab_port: '"name": "db-1"'
-    lab_mistake: '"options": {"requested-chassis": "h1"}'
+    lab_mistake: '"options": {"iface-id-ver": "another"}'
 
 - name: Apply the document
   ansible.builtin.include_tasks: ../tasks/playbook.yml
