@@ -57,6 +57,7 @@ children = {
         "/molecule/README",
         "/tests/unit/*/*/*/README",
     ],
+    "molecule/README": ["/molecule/demo/mistakes"],
 }
 for role in sorted(path.name for path in source.glob("roles/*")):
     documented = (source / f"collection/{role}_role.rst").exists()  # others are parts of roles
