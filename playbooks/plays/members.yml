@@ -149,22 +149,26 @@
   tasks:
     - name: Lock out the certificates of departing members
       when: __ovn_no_host_has_failed and __ovn_operation != 'add' and ovn_tls | default(true) | bool
+      vars:
+        __ovn_lost_or_replaced: "{{ __ovn_hosts if __ovn_operation == 'replace' else __ovn_hosts | select('in', __ovn_steps.lost) | list }}"
       block:
-        - name: Lock out the certificates
+        - name: Lock out the certificates of lost or replaced hosts
           ansible.builtin.include_role:
             name: northbound.ovn.ovn_pki
             tasks_from: lock_out
           vars:
-            __ovn_pki_removed_hosts: "{{ __ovn_hosts }}"
-            __ovn_pki_removed_in_use: "{{ __ovn_hosts if __ovn_steps.changes else [] }}"
-          when: __ovn_operation == 'remove' or __ovn_steps.changes
+            __ovn_pki_removed_hosts: "{{ __ovn_lost_or_replaced }}"
+            __ovn_pki_removed_in_use: "{{ __ovn_lost_or_replaced if __ovn_steps.changes else [] }}"
+          when:
+            - __ovn_lost_or_replaced | length > 0
+            - __ovn_operation == 'remove' or __ovn_steps.changes
 
-        # After an interrupted run, only these keys show that a lock-out is due.
-        - name: Delete the keys of reachable hosts
+        - name: Lock out the certificates of reachable hosts, and delete their keys
           ansible.builtin.include_role:
             name: northbound.ovn.ovn_pki
             tasks_from: depart
-          vars: {__ovn_pki_was_in_use: false}
+          vars:
+            __ovn_pki_was_in_use: "{{ __ovn_steps.changes }}"
           when: inventory_hostname in __ovn_steps.going
       rescue:
         - name: End with the reason

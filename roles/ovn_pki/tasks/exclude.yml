@@ -8,10 +8,7 @@
 
 - name: Update the CA and the servers, once for all hosts of the play
   vars:
-    # The highest count of a name wins, because a host can still have the entries of an earlier step.
-    __ovn_pki_newly_removed: >-
-      {{ ansible_play_hosts | map('extract', hostvars, '__ovn_pki_entries') | select('defined') | map('dict2items') | flatten | sort(attribute='value')
-         | items2dict }}
+    __ovn_pki_newly_removed: "{{ ansible_play_hosts | map('extract', hostvars, '__ovn_pki_entries') | select('defined') | combine }}"
   block:
     - name: Record the removed hosts in the CA
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/update_ca.yml"
