@@ -28,7 +28,7 @@
     cmd: |
       set -e
       systemctl stop ovn-central ovn-northd 'ovn-backup@*.timer'
-      DEBIAN_FRONTEND=noninteractive apt-get -q -y --allow-change-held-packages purge ovn-central ovn-common openvswitch-common
+      DEBIAN_FRONTEND=noninteractive apt-get -q -y --allow-change-held-packages purge ovn-central ovn-host ovn-common openvswitch-switch openvswitch-common
       rm -r /etc/systemd/system/ovn-* /usr/local/*/ovn-backup.sh /etc/ovn /run/ovn
       systemctl daemon-reload
   changed_when: false
