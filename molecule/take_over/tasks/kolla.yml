@@ -19,7 +19,7 @@
 
 - name: Remove the packages, if the host can install them again
   ansible.builtin.apt:
-    name: [ovn-central, ovn-common, openvswitch-common]
+    name: [ovn-central, ovn-host, ovn-common, openvswitch-switch, openvswitch-common]
     state: absent
     purge: true
     autoremove: true
