@@ -67,7 +67,7 @@
       playbook: restore
       options: "{{ lab_back + ['--extra-vars=ovn_restore_confirm=true'] }}"
       says: "OVN_Southbound: running on .* and stays unchanged"
-      lines: 200
+      lines: 230
       changes: true
     lab_back: *back
 
