@@ -96,12 +96,15 @@ def _checked_ports(northbound: Client, balancers: Collection[str]) -> set[str]:
 
 
 def _wait(northbound: Client, southbound: Callable[[], Client], ports: set[str]) -> list[Backend]:
-    """Return the backends at these ports that are still offline after their first health checks."""
+    """Return the running backends at these ports that are still offline after their first health checks.
+
+    A backend that the task has just set offline is in the flows until the chassis have followed its status.
+    """
     with closing(southbound()) as client:
         client.deadline = northbound.deadline
-        offline = _offline_backends(client, ports)
-        if not offline and not backends_start_offline(client):
+        if not _offline_monitors(client, ports) and not backends_start_offline(client):
             return []
+        offline = _offline_backends(client, ports)
         patience = max((backend.patience for backend in offline), default=0)
         end = min(time.monotonic() + patience, northbound.deadline - _RESERVE)
         if offline and time.monotonic() < end:
@@ -110,10 +113,15 @@ def _wait(northbound: Client, southbound: Callable[[], Client], ports: set[str])
     return offline
 
 
+def _offline_monitors(southbound: Client, ports: set[str]) -> list[Row]:
+    (monitors,) = native_rows(southbound, _OFFLINE_MONITORS)
+    return [monitor for monitor in monitors if monitor["logical_port"] in ports]
+
+
 def _offline_backends(southbound: Client, ports: set[str]) -> list[Backend]:
     """Return the offline backends at those of the ports that are up. No health check reaches the others."""
-    (monitors,) = native_rows(southbound, _OFFLINE_MONITORS)
-    names = ports & {monitor["logical_port"] for monitor in monitors}
+    monitors = _offline_monitors(southbound, ports)
+    names = {monitor["logical_port"] for monitor in monitors}
     if not names:
         return []
     bindings = native_rows(southbound, *(where(_BINDINGS, "logical_port", name) for name in names))

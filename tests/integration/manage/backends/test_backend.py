@@ -20,6 +20,14 @@ def test_new_backend_gets_connections_after_its_health_check(site):
     assert site.used() == [*BACKENDS, "web-4"]
 
 
+def test_wait_covers_the_status_of_a_new_backend(site):
+    """The flows of the change itself still use the backend, so the chassis must confirm a later request."""
+    (before,) = site.nb.rows("NB_Global")
+    site.task("network", **pool_network(*BACKENDS, "web-4"), wait="hv")
+    (after,) = site.nb.rows("NB_Global")
+    assert after["hv_cfg"] > before["nb_cfg"] + 1
+
+
 def test_drain_covers_all_load_balancers_and_ends(site):
     with site.unchanged():
         predicted = site.backend("web-1", "drained", check=True)
