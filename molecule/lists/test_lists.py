@@ -117,7 +117,8 @@ def test_only_outdated_units_restart():
     output = playbook("deploy")
     assert "h1: the running ovn-uplinks is older than /usr/local/lib/ovn-uplinks/uplinks.py" in output
     assert "c1: systemd has not loaded the files of ovn-northd" in output
-    assert restarted("c1", running["c1"]) == {"ovn-northd", "ovn-ovsdb-server-nb"}
+    # The watcher ends with its connection, and systemd starts it again.
+    assert restarted("c1", running["c1"]) - {"ovn-watcher"} == {"ovn-northd", "ovn-ovsdb-server-nb"}
     assert restarted("h1", running["h1"]) == {"ovn-uplinks", "ovn-controller", "ovn-libvirt"}  # the last is PartOf
     assert_quiet()
 
