@@ -102,13 +102,19 @@ def _wait(northbound: Client, southbound: Callable[[], Client], ports: set[str])
     """
     with closing(southbound()) as client:
         client.deadline = northbound.deadline
-        if not _offline_monitors(client, ports) and not backends_start_offline(client):
+        monitors = _offline_monitors(client, ports)
+        if not monitors and not backends_start_offline(client):
             return []
-        offline = _offline_backends(client, ports)
+        offline = _offline_backends(client, monitors)
         patience = max((backend.patience for backend in offline), default=0)
         end = min(time.monotonic() + patience, northbound.deadline - _RESERVE)
         if offline and time.monotonic() < end:
-            offline = wait_until(lambda: _offline_backends(client, ports), end, _PAUSE, lambda offline: not offline)
+            offline = wait_until(
+                lambda: _offline_backends(client, _offline_monitors(client, ports)),
+                end,
+                _PAUSE,
+                lambda offline: not offline,
+            )
     wait_for_statuses(northbound, "hv", southbound)
     return offline
 
@@ -118,9 +124,8 @@ def _offline_monitors(southbound: Client, ports: set[str]) -> list[Row]:
     return [monitor for monitor in monitors if monitor["logical_port"] in ports]
 
 
-def _offline_backends(southbound: Client, ports: set[str]) -> list[Backend]:
-    """Return the offline backends at those of the ports that are up. No health check reaches the others."""
-    monitors = _offline_monitors(southbound, ports)
+def _offline_backends(southbound: Client, monitors: list[Row]) -> list[Backend]:
+    """Return the backends of those offline monitors whose ports are up. No health check reaches the others."""
     names = {monitor["logical_port"] for monitor in monitors}
     if not names:
         return []
