@@ -118,7 +118,7 @@ def test_only_outdated_units_restart():
     assert "h1: the running ovn-uplinks is older than /usr/local/lib/ovn-uplinks/uplinks.py" in output
     assert "c1: systemd has not loaded the files of ovn-northd" in output
     # The watcher ends with its connection, and systemd starts it again.
-    assert restarted("c1", running["c1"]) - {"ovn-watcher"} == {"ovn-northd", "ovn-ovsdb-server-nb"}
+    assert restarted("c1", running["c1"]) == {"ovn-northd", "ovn-ovsdb-server-nb", "ovn-watcher"}
     assert restarted("h1", running["h1"]) == {"ovn-uplinks", "ovn-controller", "ovn-libvirt"}  # the last is PartOf
     assert_quiet()
 
