@@ -36,6 +36,11 @@ class Ip(NamedTuple):
         interface = ip_interface(self.interface)
         return interface.network.num_addresses > 1 and interface.ip == interface.network.network_address
 
+    @property
+    def permitted(self) -> str:
+        """The subnet or the single address that this value permits in `port_security`."""
+        return self.interface if self.length is not None and self.is_subnet else self.address
+
 
 class Entry(NamedTuple):
     """One element of `addresses`, `dynamic_addresses`, `port_security` or `networks`, or of `mac` in the Southbound.

@@ -72,8 +72,7 @@ def ranges_of(addresses: Iterable[HeldAddress]) -> AddressRanges:
     """Return the addresses as OVN reads them in port security: `10.1.0.100/24` is one, and `10.1.0.0/24` a subnet."""
     texts = []
     for held in addresses:
-        for ip in parse_entry(held.address).ips:
-            texts.append(ip.interface if ip.length is not None and ip.is_subnet else ip.address)
+        texts += [ip.permitted for ip in parse_entry(held.address).ips]
     return AddressRanges.of_texts(texts)
 
 

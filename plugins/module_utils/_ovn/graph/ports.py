@@ -202,6 +202,14 @@ class Network:
         return {row["name"]: row["dynamic_addresses"] for row in rows}
 
     @cached_property
+    def port_security(self) -> dict[str, list[str]]:
+        """The column `port_security` of each port that has a value."""
+        if not self.northbound:
+            return {}
+        (rows,) = native_rows(self.northbound, SECURED)
+        return {row["name"]: row["port_security"] for row in rows}
+
+    @cached_property
     def routes(self) -> dict[str, Routes]:
         """The routes that DHCP gives to hosts, by port."""
         return dhcp_routes(self.northbound)

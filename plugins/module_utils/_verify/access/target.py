@@ -11,9 +11,9 @@ from typing import NamedTuple
 from ..._base.addresses import ips_of, link_local, macs_of, parse_entry
 from ..._base.errors import InvalidValue, NotFound
 from ..._ovn.graph.names import Names, network_of
-from ..._ovn.graph.ports import SECURED, Network, Row
+from ..._ovn.graph.ports import Network, Row
 from ..._ovn.network.row_marks import balancer_marks
-from ..._ovn.southbound.read import items, native_rows
+from ..._ovn.southbound.read import items
 from ..reachability.internet import PublicEndpoint, endpoints
 
 
@@ -31,9 +31,6 @@ class Target(NamedTuple):
 
 def workloads_target(network: Network, label: str, names: Iterable[str], option: str) -> Target:
     """Return the target for some ports. A virtual port stands for its address at its parents."""
-    security = {}
-    if network.northbound:
-        security = {row["name"]: row["port_security"] for row in native_rows(network.northbound, SECURED)[0]}
     addresses: dict[str, set[str]] = {}
     for name in names:
         port = network.port(name, option)
@@ -41,7 +38,8 @@ def workloads_target(network: Network, label: str, names: Iterable[str], option:
             for parent in filter(network.find, items(port["options"].get("virtual-parents"))):
                 addresses.setdefault(parent, set()).update(ips_of([port["options"].get("virtual-ip")]))
         elif port["type"] in ("", "localport"):
-            addresses.setdefault(name, set()).update(_addresses(network.entries(port), security.get(name, ())))
+            security = network.port_security.get(name, ())
+            addresses.setdefault(name, set()).update(_addresses(network.entries(port), security))
         else:
             remedy = "name a workload or a load balancer"
             raise InvalidValue(f"{name} is a port of the type {port['type']}", option=option, remedy=remedy)

@@ -18,7 +18,7 @@ from ..._base.addresses import Ip, host, is_address, parse_entry, split_endpoint
 from ..._base.errors import InvalidValue
 from ..._base.ovsdb.client import Select
 from ..._ovn.graph.dhcp import ON_LINK
-from ..._ovn.graph.ports import SECURED, Address, Network, Row
+from ..._ovn.graph.ports import Address, Network, Row
 from ..._ovn.graph.routers import Router, Routers, localnet, reachable
 from ..._ovn.graph.walk import walk
 from ..._ovn.southbound.read import native_rows
@@ -221,11 +221,6 @@ class Internet:
                 if _contains(subnets, ip) and not self._network.with_address(ip):
                     yield ip
 
-    @cached_property
-    def _security(self) -> dict[str, list[str]]:
-        rows = native_rows(self._network.northbound, SECURED)[0] if self._network.northbound else []
-        return {row["name"]: row["port_security"] for row in rows}
-
     def paths_to_address(self, to: PublicEndpoint, balancer: Optional[str] = None) -> list[InboundPath]:
         """Return the paths to an address, or to that of the load balancer with a uuid."""
         if balancer:
@@ -255,7 +250,7 @@ class Internet:
 
     def _permitted(self, port: Row) -> list[Ip]:
         """Return the addresses and subnets in a port's port security."""
-        rules = map(parse_entry, self._security.get(port["logical_port"], ()))
+        rules = map(parse_entry, self._network.port_security.get(port["logical_port"], ()))
         return [ip for rule in rules for ip in rule.ips]
 
     def _named_addresses(self, port: Row) -> set[Optional[str]]:

@@ -122,7 +122,7 @@ def _entries(texts: Collection[str]) -> list[Entry]:
 def _permitted_hosts(port: str, rule: Entry, request: Packet) -> Iterator[_Candidate]:
     """Yield a host for each address or subnet of a `port_security` rule that contains the requested address."""
     for ip in rule.ips:
-        allowed = ip_network(ip.interface if ip.is_subnet else ip.address)
+        allowed = ip_network(ip.permitted)
         if ip_address(request.destination) in allowed:
             rank = _WIDE if ip_address(request.source) in allowed else allowed.prefixlen
             yield _Candidate(rank, port, str(rule.mac))

@@ -72,11 +72,10 @@ def _terms(rules: list[Entry], end: str) -> Iterator[str]:
     """Yield the matches for the packets that the rules permit."""
     for rule in rules:
         for ip in rule.ips:
-            value = ip.interface if ip.is_subnet else ip.address
             version = 6 if ":" in ip.address else 4
-            yield f"(eth.{end} == {rule.mac} && ip{version}.{end} == {value})"
+            yield f"(eth.{end} == {rule.mac} && ip{version}.{end} == {ip.permitted})"
             if end == "src" and version == 4:
-                yield f"(eth.src == {rule.mac} && arp.sha == {rule.mac} && arp.spa == {value})"
+                yield f"(eth.src == {rule.mac} && arp.sha == {rule.mac} && arp.spa == {ip.permitted})"
 
 
 def answers_of_hosts(tables: Tables) -> Iterator[Row]:

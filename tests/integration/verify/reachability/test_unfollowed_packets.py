@@ -238,6 +238,32 @@ def test_path_names_a_stale_mac_binding(site: Site, mac: str, answer_by: str) ->
     assert site.sb.row("MAC_Binding", ["mac", "==", mac])["_uuid"][1] in " ".join(result["summary"])
 
 
+@pytest.mark.parametrize("answer_by", ["packets", "simulation"])
+def test_path_blames_no_mac_binding_if_nobody_could_answer(site: Site, answer_by: str) -> None:
+    remotes = apply(site, team("shop", uplink={**UPLINK, "chassis": ["gw1"]}, workloads={"web": {}}))
+    learn(site, "shop-to-uplink", UPLINK["gateway"].partition("/")[0], "52:54:00:00:00:99")
+    nbctl(site, "lsp-del " + site.nb.row("Logical_Switch_Port", ["type", "==", "localnet"])["name"])
+    question = {**remotes, "from": "web", "to": "internet", "answer_by": answer_by}
+    result = run_module("path_info", question, warnings=True)
+    assert result["cause"]["code"] == "no_neighbor"
+    assert "localnet" in result["cause"]["remedy"]
+
+
+@pytest.mark.parametrize("answer_by", ["packets", "simulation"])
+@pytest.mark.parametrize("shared", ["10.61.0.100", "10.61.0.100/30"])
+def test_path_to_a_shared_address_misses_no_port(site: Site, shared: str, answer_by: str) -> None:
+    member = {"subnet": "a", "port_security": [shared]}
+    workloads = {"first": member, "second": member, "client": {"subnet": "b"}}
+    subnets = {"a": {"cidr": "10.61.0.0/24"}, "b": {"cidr": "10.62.0.0/24"}}
+    remotes = apply(site, {"name": "shop", "subnets": subnets, "workloads": workloads})
+    question = {**remotes, "from": "client", "answer_by": answer_by}
+    result = run_module("path_info", {**question, "to": "10.61.0.100"}, warnings=True)
+    assert not result["cause"], result["summary"]
+    assert result["connects"] is not False, result["summary"]
+    unused = run_module("path_info", {**question, "to": "10.61.0.200"}, warnings=True)
+    assert unused["cause"]["code"] == "no_neighbor"
+
+
 def test_backup_of_an_older_release(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     old = Site(tmp_path, next(iter(suites())))
     try:

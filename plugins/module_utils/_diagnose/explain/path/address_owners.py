@@ -12,9 +12,10 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import Optional
 
-from ...._base.addresses import ips_of
+from ...._base.addresses import ips_of, parse_entry
 from ...._ovn.graph.ports import Address, Network, Row
 from ...._ovn.graph.routers import localnet, physical_switches, reachable
+from ..ends.internet import contains
 from .trace import PacketTrace
 
 WORKLOADS = ("", "virtual", "external", "localport", "remote", "vtep")  # types of ports
@@ -82,9 +83,16 @@ class AddressOwners:
         switch = self.switch_of(ip)
         if switch is None or self.near(ip) or localnet(self._network, switch):
             return False
-        if any(map(self._can_have_any_address, self._network.members(switch))):
+        if any(map(self._can_have_any_address, self._network.members(switch))) or self._is_permitted(switch, ip):
             return False
         return not any(address.ip == ip for address in router_addresses(self._network, switch))
+
+    def _is_permitted(self, switch: str, ip: str) -> bool:
+        """Return whether the port security of a port allows an address, such as one that several ports share."""
+        rules = []
+        for port in self._network.members(switch):
+            rules += map(parse_entry, self._network.port_security.get(port["logical_port"], ()))
+        return any(contains(allowed.permitted, ip) for rule in rules for allowed in rule.ips)
 
     def _has_subnet(self, router_port: Row, ip: str) -> bool:
         addresses = self._network.addresses(router_port)
