@@ -16,6 +16,7 @@ import time
 import pytest
 from ansible_collections.northbound.ovn.tests.support.lab_site import CENTRAL, LabSite, eventually
 from ansible_collections.northbound.ovn.tests.support.programs import ROOT
+from cryptography import x509
 
 CHASSIS = ("h1", "h2")
 TAKE_OVER = "take_over -e ovn_take_over_confirm=true"
@@ -81,12 +82,18 @@ def test_replace_member(site):
     interrupt(site, "replace_member -e ovn_host=c1", lambda: site.reinstall("c1"), ["c1"], has_the_ca_again)
 
 
+def authorities(site, host, file):
+    """Return the serial numbers. The certificate that locks out a removed host keeps that of its CA."""
+    certificates = x509.load_pem_x509_certificates(site.shell(host, f"cat {file}").encode())
+    return tuple(certificate.serial_number for certificate in certificates)
+
+
 def test_rotate_certificates(site):
-    earlier = {site.shell("c1", "cat /etc/ovn/pki/ca.pem")}
+    earlier = {authorities(site, "c1", "/etc/ovn/pki/ca.pem")}
 
     def all_have_one_new_ca():
-        (copy,) = {site.shell(host, "cat /etc/ovn/pki/ca.pem") for host in CENTRAL}
-        assert {site.shell(host, "cat /etc/ovn/tls/ca.pem") for host in CENTRAL + CHASSIS} == {copy}
+        (copy,) = {authorities(site, host, "/etc/ovn/pki/ca.pem") for host in CENTRAL}
+        assert {authorities(site, host, "/etc/ovn/tls/ca.pem") for host in CENTRAL + CHASSIS} == {copy}
         assert copy not in earlier
         earlier.add(copy)
 
