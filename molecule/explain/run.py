@@ -73,6 +73,7 @@ class Case:
     :param says: words of the answer, and `never` those that would mislead.
     :param explain: whether this playbook is judged.
     :param commands: the playbooks that must print a command.
+    :param before_commands: what the advice asks for in words, before the printed commands.
     :param after_commands: what the workloads need after the printed commands.
     :param health_warns: words of the warnings of `health`.
     :param health: words of the first problem of `health`; an empty list if it must find none.
@@ -95,6 +96,7 @@ class Case:
     verdict: str | None = None
     explain: bool = True
     commands: list[str] = field(default_factory=list)
+    before_commands: dict[str, str] = field(default_factory=dict)
     after_commands: dict[str, str] = field(default_factory=dict)
     health_warns: list[str] = field(default_factory=list)
     health: list[str] | None = None
@@ -294,6 +296,8 @@ def wait_until_settled(case: Case) -> None:
 
 def follow_advice(case: Case, name: str, judgment: Judgment) -> None:
     """Run the commands that a playbook has printed, and wait until the fault is gone."""
+    if error := failures(case.before_commands):
+        raise LabError(f"the preparation for the commands of {name} failed: {error}")
     for host, command in judgment.commands:
         if error := failures({host: f"unset OVN_NBCTL_OPTIONS OVN_SBCTL_OPTIONS; {command}"}):
             raise LabError(f"a command of {name} failed: {error}")

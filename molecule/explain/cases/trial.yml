@@ -299,10 +299,19 @@
   traffic: flows
   evidence:
     h4: df /var/lib/ovn | grep 100%
+  before_commands:
+    h4: rm /var/lib/ovn/fill
   repair:
     h4: |
       systemctl stop ovn-ovsdb-server-nb ovn-ovsdb-server-sb
-      umount /var/lib/ovn
+      if test -e /var/lib/ovn/fill; then
+        umount /var/lib/ovn
+      else # the member was replaced, so its old files are useless
+        cp -a /var/lib/ovn /run/lab-databases
+        umount /var/lib/ovn
+        cp -a /run/lab-databases/. /var/lib/ovn
+        rm -r /run/lab-databases
+      fi
       systemctl start ovn-ovsdb-server-nb ovn-ovsdb-server-sb ovn-northd
     c1: ovn-nbctl remove NB_Global . external_ids lab
   health: [h4, disk]
