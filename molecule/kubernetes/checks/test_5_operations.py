@@ -83,7 +83,8 @@ def test_health() -> None:
 
 def test_absent() -> None:
     playbook("deploy", "--extra-vars=ovn_kubernetes_state=absent", "--tags=ovn_kubernetes_service")
-    assert "ovnk8s" not in on("c1", "ovsdb-client dump unix:/run/ovn/ovnnb_db.sock OVN_Northbound")
+    rows = on("c1", "ovsdb-client dump unix:/run/ovn/ovnnb_db.sock OVN_Northbound").splitlines()
+    assert [row for row in rows if "ovnk8s" in row and ":change:" not in row] == []  # the journal names removed rows
     for node in NODES:
         assert "k8s0" not in on(node, "ip link; ovs-vsctl show; nft list ruleset") + (
             rest := on(node, "ip rule; ls /etc/cni/net.d /etc/systemd/system")
