@@ -89,10 +89,11 @@ class AddressOwners:
 
     def _is_permitted(self, switch: str, ip: str) -> bool:
         """Return whether the port security of a port allows an address, such as one that several ports share."""
-        rules = []
         for port in self._network.members(switch):
-            rules += map(parse_entry, self._network.port_security.get(port["logical_port"], ()))
-        return any(contains(allowed.permitted, ip) for rule in rules for allowed in rule.ips)
+            for rule in self._network.port_security.get(port["logical_port"], ()):
+                if any(contains(allowed.permitted, ip) for allowed in parse_entry(rule).ips):
+                    return True
+        return False
 
     def _has_subnet(self, router_port: Row, ip: str) -> bool:
         addresses = self._network.addresses(router_port)
