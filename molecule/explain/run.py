@@ -73,7 +73,7 @@ class Case:
     :param says: words of the answer, and `never` those that would mislead.
     :param explain: whether this playbook is judged.
     :param commands: the playbooks that must print a command.
-    :param before_commands: what the advice asks for in words, before the printed commands.
+    :param before_commands: the manual steps of the remedy. They run before the printed commands.
     :param after_commands: what the workloads need after the printed commands.
     :param health_warns: words of the warnings of `health`.
     :param health: words of the first problem of `health`; an empty list if it must find none.

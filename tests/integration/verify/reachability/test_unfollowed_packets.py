@@ -239,7 +239,7 @@ def test_path_names_a_stale_mac_binding(site: Site, mac: str, answer_by: str) ->
 
 
 @pytest.mark.parametrize("answer_by", ["packets", "simulation"])
-def test_path_blames_no_mac_binding_if_nobody_could_answer(site: Site, answer_by: str) -> None:
+def test_path_reports_a_missing_localnet_port_before_a_mac_binding(site: Site, answer_by: str) -> None:
     remotes = apply(site, team("shop", uplink={**UPLINK, "chassis": ["gw1"]}, workloads={"web": {}}))
     learn(site, "shop-to-uplink", UPLINK["gateway"].partition("/")[0], "52:54:00:00:00:99")
     nbctl(site, "lsp-del " + site.nb.row("Logical_Switch_Port", ["type", "==", "localnet"])["name"])
@@ -251,7 +251,7 @@ def test_path_blames_no_mac_binding_if_nobody_could_answer(site: Site, answer_by
 
 @pytest.mark.parametrize("answer_by", ["packets", "simulation"])
 @pytest.mark.parametrize("shared", ["10.61.0.100", "10.61.0.100/30"])
-def test_path_to_a_shared_address_misses_no_port(site: Site, shared: str, answer_by: str) -> None:
+def test_path_does_not_report_a_shared_address_as_unused(site: Site, shared: str, answer_by: str) -> None:
     member = {"subnet": "a", "port_security": [shared]}
     workloads = {"first": member, "second": member, "client": {"subnet": "b"}}
     subnets = {"a": {"cidr": "10.61.0.0/24"}, "b": {"cidr": "10.62.0.0/24"}}

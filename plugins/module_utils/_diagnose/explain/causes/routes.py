@@ -147,7 +147,7 @@ def router_has_stale_mac(path: ConnectionPath) -> Iterator[Fault]:
         return
     if is_refused and trace.next_hop != trace.destination:  # a next hop must be allowed to forward
         return
-    yield from next_hop_has_no_port(path)  # then the router would ask in vain
+    yield from next_hop_has_no_port(path)  # deleting the binding does not help if no port has the address
     switch = trace.entered(path.network, "switch")[0]
     binding = mac_binding(path.network.southbound, switch["options"].get("peer", ""), trace.next_hop)
     if binding.uuid:
