@@ -11,7 +11,6 @@ from typing import Any, NamedTuple
 from ...._base.ovsdb.changes import Changes, Operation
 from ...._base.ovsdb.client import Client
 from ...._base.ovsdb.view import View
-from ...._ovn.nat_ports import ROUTER_COLUMNS, are_at_different_ports, gateway_ports
 from ...rows.current import StoredRow
 from ..document.diff import label
 from ..document.nodes import DocumentProblem, Node, Problems
@@ -37,6 +36,8 @@ def refuse_rivals(
     """Report the rows that still have a rival after the operations, which can change the ports of routers."""
     if not rivalries:
         return
+    from ...._ovn.nat_ports import ROUTER_COLUMNS
+
     view = View(client, ROUTER_COLUMNS, Changes(client.schema, operations))
     for rivalry in rivalries:
         _refuse(_at_same_port(view, rivalry, removed), problems)
@@ -47,6 +48,8 @@ def _at_same_port(view: View, rivalry: Rivalry, removed: Container[str]) -> Riva
     desired = rivalry.node.desired
     if desired.entity.table != "NAT" or desired.columns.get("gateway_port"):
         return rivalry
+    from ...._ovn.nat_ports import are_at_different_ports, gateway_ports
+
     gateways = []
     for router in view.get("Logical_Router", [rivalry.parent]):
         gateways += gateway_ports(router, removed)
