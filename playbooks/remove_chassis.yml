@@ -93,7 +93,6 @@
             tasks_from: lock_out
           vars:
             __ovn_pki_removed_hosts: "{{ __ovn_gone }}"
-            __ovn_pki_removed_in_use: "{{ __ovn_gone | select('in', __ovn_registered_hosts) }}"
             __ovn_pki_closes_connections: true
           when: __ovn_gone | length > 0 and __ovn_names_tls
       rescue:

@@ -69,6 +69,7 @@
             reported: {found: __ovn_found.members}
             given:
               hosts: "{{ __ovn_staying }}"
+              lost: "{{ __ovn_lost }}"
               backups: "{{ __ovn_backups_found }}"
               now: "{{ {'OVN_Northbound': __ovn_now} if __ovn_now.content is defined else {} }}"
               directory: "{{ __ovn_backups }}"

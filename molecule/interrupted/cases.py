@@ -82,6 +82,29 @@ def test_replace_member(site):
     interrupt(site, "replace_member -e ovn_host=c1", lambda: site.reinstall("c1"), ["c1"], has_the_ca_again)
 
 
+def test_remove_member(site):
+    """The first host is lost. Its name was locked out before, when its member was replaced."""
+
+    def accepts_the_lost_host():
+        files = "-p /var/tmp/lost/key.pem -c /var/tmp/lost/cert.pem -C /etc/ovn/tls/ca.pem"
+        return site.works("c2", f"ovsdb-client -t 60 {files} list-dbs ssl:{site.net}.0.13:6641")
+
+    archive = site.shell("c1", "tar -C /etc/ovn/tls -ch key.pem cert.pem | base64 -w 0")
+    site.shell("c2", f"mkdir -p /var/tmp/lost; echo {archive} | base64 -d | tar -C /var/tmp/lost -x")
+    assert accepts_the_lost_host()
+
+    site.power_off("c1")
+    eventually(lambda: "would change" in site.playbook("remove_member -e ovn_host=c1 --check", None))
+    assert site.changing_tasks("remove_member -e ovn_host=c1", stop_after=1) == ["Remove dead servers"]
+    assert "reject the previous certificates of c1" in site.playbook("remove_member -e ovn_host=c1")
+    assert not accepts_the_lost_host()
+
+    site.reinstall("c1")
+    site.playbook("add_member -e ovn_host=c1")
+    assert "declares c1 lost" in site.playbook("recover_quorum -e ovn_host=c1", 2)
+    site.wait_until_healthy()
+
+
 def authorities(site, host, file):
     """Return the serial numbers. The certificate that locks out a removed host keeps that of its CA."""
     certificates = x509.load_pem_x509_certificates(site.shell(host, f"cat {file}").encode())

@@ -16,7 +16,6 @@
             tasks_from: lock_out
           vars:
             __ovn_pki_removed_hosts: "{{ __ovn_lost }}"
-            __ovn_pki_removed_in_use: "{{ __ovn_lost if __ovn_plan.source else [] }}"
       rescue: &incomplete
         - name: End with the reason
           ansible.builtin.import_tasks: ../tasks/stopped.yml

@@ -158,7 +158,6 @@
             tasks_from: lock_out
           vars:
             __ovn_pki_removed_hosts: "{{ __ovn_lost_or_replaced }}"
-            __ovn_pki_removed_in_use: "{{ __ovn_lost_or_replaced if __ovn_steps.changes else [] }}"
           when:
             - __ovn_lost_or_replaced | length > 0
             - __ovn_operation == 'remove' or __ovn_steps.changes

@@ -44,7 +44,7 @@
   loop:
     - {options: [-e, ovn_host=h3], refuses: "h3 last reported [0-9]+ seconds ago and may only be restarting"}
     - {options: [-e, ovn_host=h3, -e, ovn_remove_chassis_age=0], changes: true}
-    - {options: [-e, ovn_host=h3], changes: false}
+    - {options: [-e, ovn_host=h3], says: reject the previous certificates of h3}
   loop_control:
     loop_var: lab_step
     label: "{{ lab_step.options | join(' ') }}"

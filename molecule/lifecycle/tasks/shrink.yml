@@ -40,9 +40,9 @@
   ansible.builtin.include_tasks: ../../resources/streams/end.yml
   vars: {streams: {what: remove members}}
 
-- name: Check that a second run changes nothing
+- name: Check that a second run changes no member
   ansible.builtin.include_tasks: operate.yml
-  vars: {operation: {playbook: remove_member, members: five, options: ["-eovn_host=c4,c5"], changes: false}}
+  vars: {operation: {playbook: remove_member, members: five, options: ["-eovn_host=c4,c5"], says: already have the wanted state}}
 
 - name: Check that the removed host no longer reaches the unrestricted ports
   ansible.builtin.command: python3 /opt/lab/reach.py {{ hostvars.c5.ovn_address }} {{ hostvars.c1.ovn_address }} 6641/tcp 6642/tcp 16642/tcp 6643/tcp 6644/tcp

@@ -24,7 +24,7 @@
           {{ (__ovn_pki_key.stat.exists and __ovn_names_kept_groups | length == 0) or __ovn_pki_ca_key_left.stat.exists | default(false) }}
         __ovn_pki_removed_hosts: ["{{ inventory_hostname }}"]
         __ovn_pki_removed_names: "{{ [ovn_pki_common_name, ovn_controller_system_id | default(ovn_pki_common_name)] | map('string') }}"
-        __ovn_pki_removed_in_use: "{{ [inventory_hostname] if __ovn_pki_was_in_use | bool or __ovn_pki_has_unused_key else [] }}"
+        __ovn_pki_has_left: "{{ not (__ovn_pki_was_in_use | bool or __ovn_pki_has_unused_key) }}"
 
     # Without the CA, the files can be provided ones, which are the user's.
     - name: Delete the keys of the host

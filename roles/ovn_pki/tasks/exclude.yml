@@ -4,7 +4,7 @@
   ansible.builtin.set_fact:
     __ovn_pki_entries: >-
       {{ __ovn_pki_removed_hosts | northbound.ovn.internal_plan('lock_out_plan',
-           hostvars, groups, __ovn_pki_authority.removed, __ovn_pki_removed_in_use, __ovn_pki_removed_names | default([])) }}
+           hostvars, groups, __ovn_pki_authority.removed, __ovn_pki_has_left | default(false), __ovn_pki_removed_names | default([])) }}
 
 - name: Update the CA and the servers, once for all hosts of the play
   vars:

@@ -1,6 +1,6 @@
 ---
-# Makes all servers reject the certificates of the hosts __ovn_pki_removed_hosts. It can run on any host. __ovn_pki_removed_in_use lists those that were part
-# of the site until this run. With __ovn_pki_closes_connections, the clients must connect again. The result is in __ovn_pki_lock_out.
+# Makes all servers reject the certificates of the hosts __ovn_pki_removed_hosts. It can run on any host. With __ovn_pki_has_left, an earlier lock-out is
+# enough. With __ovn_pki_closes_connections, the clients must connect again. The result is in __ovn_pki_lock_out.
 - name: Lock out the certificates of removed hosts
   vars: {__ovn_pki_extends_ca: false}
   block:

@@ -33,12 +33,13 @@ def lock_out_plan(
     hostvars: Mapping[str, HostVariables],
     groups: Mapping[str, Sequence[str]],
     removed: Removed,
-    in_use: Sequence[str],
+    has_left: bool,
     other_names: Sequence[str] = (),
 ) -> Removed:
     """Return the entries of the CA's record of removed hosts that lock out these hosts.
 
-    :param in_use: the hosts that were part of the site until this run. An earlier lock-out does not cover them.
+    :param has_left: the hosts were seen to have left the site before this run. Without this evidence, they may have
+        certificates from after their last lock-out.
     :param other_names: further names of these hosts, from variables that the inventory does not show.
     """
     remaining: set[str] = set()
@@ -53,7 +54,7 @@ def lock_out_plan(
             if name in taken:
                 continue
             count = removed.get(name, 0)
-            if host in in_use or count == 0:
+            if count == 0 or not has_left:
                 count += 1
             entries[name] = count
     return entries

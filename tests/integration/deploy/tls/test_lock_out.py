@@ -177,18 +177,18 @@ def test_renewal(directory: Path, age: int, lifetime: int, problem: str) -> None
 
 
 @pytest.mark.parametrize(
-    ("host", "removed", "in_use", "entries"),
+    ("host", "removed", "has_left", "entries"),
     [
-        pytest.param("h1", {}, [], {"hv1": 1}, id="never locked out"),
-        pytest.param("h1", {"hv1": 1}, [], {"hv1": 1}, id="second run"),
-        pytest.param("h1", {"hv1": 1}, ["h1"], {"hv1": 2}, id="name was used again"),
-        pytest.param("gone", {}, [], {"gone": 1}, id="not in the inventory"),
-        pytest.param("HV1", {}, ["HV1"], {}, id="name of a remaining host"),
+        pytest.param("h1", {}, True, {"hv1": 1}, id="never locked out"),
+        pytest.param("h1", {"hv1": 1}, True, {"hv1": 1}, id="second run"),
+        pytest.param("h1", {"hv1": 1}, False, {"hv1": 2}, id="name may have been used again"),
+        pytest.param("gone", {}, False, {"gone": 1}, id="not in the inventory"),
+        pytest.param("HV1", {}, False, {}, id="name of a remaining host"),
     ],
 )
-def test_plan(host: str, removed: dict[str, int], in_use: list[str], entries: dict[str, int]) -> None:
+def test_plan(host: str, removed: dict[str, int], has_left: bool, entries: dict[str, int]) -> None:
     hostvars = {"c1": {}, "h1": {"ovn_system_id": "hv1"}}
-    assert lock_out_plan([host], hostvars, {"ovn_central": ["c1"], "ovn_chassis": ["h1"]}, removed, in_use) == entries
+    assert lock_out_plan([host], hostvars, {"ovn_central": ["c1"], "ovn_chassis": ["h1"]}, removed, has_left) == entries
 
 
 def test_server_that_was_not_updated_is_named() -> None:

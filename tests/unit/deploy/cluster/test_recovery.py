@@ -116,6 +116,19 @@ def test_lost_hosts_are_left_out() -> None:
     assert plan["source"][NB]["host"] == "c1"
 
 
+def test_members_of_a_running_cluster_are_not_locked_out() -> None:
+    found = {"c1": {NB: leader()}, "c2": {NB: leader()}}
+    for plan in recovery_plan(["c1", "c2"], found, ["c3"]), restore_plan(["c1", "c2"], found, {}, lost=["c3"]):
+        (refusal,) = plan["refusals"]
+        assert "declares c3 lost, but OVN_Northbound is running and has 3 members" in refusal
+
+
+def test_hosts_outside_the_recreated_cluster_can_be_locked_out_again() -> None:
+    found = {host: {NB: leader()} for host in HOSTS}
+    assert recovery_plan(HOSTS, found, ["c4"])["refusals"] == []
+    assert restore_plan(HOSTS, found, {}, lost=["c4"])["refusals"] == []
+
+
 def backup(time: str, content: str = "then", **tables: int) -> dict[str, Any]:
     found = {name: {"rows": rows, "digest": str(rows)} for name, rows in tables.items()}
     return {"file": f"/var/backups/ovn/{time}", "time": time, "age": 7300, "content": content, "tables": found}
