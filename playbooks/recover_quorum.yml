@@ -1,6 +1,6 @@
 ---
 # Recreates the clusters of the databases after most of their members were lost, from the member with the newest log. All rows keep their UUIDs. The other
-# hosts join the new cluster. Old files are moved aside, not deleted. If a majority is still running, nothing is changed.
+# hosts join the new cluster. Old files are moved aside, not deleted. If a majority is still running, the clusters stay unchanged.
 #
 #   ansible-playbook northbound.ovn.recover_quorum --check     shows the members and the plan
 #   ansible-playbook northbound.ovn.recover_quorum
