@@ -121,6 +121,7 @@
           vars:
             ovn_controller_state: absent
             __ovn_controller_was_registered: "{{ inventory_hostname in __ovn_registered_hosts }}"
+            __ovn_pki_needs_evidence: true
           when: inventory_hostname in groups['ovn_remove_there'] | default([])
       rescue:
         - name: End with the reason

@@ -168,6 +168,7 @@
             tasks_from: depart
           vars:
             __ovn_pki_was_in_use: "{{ __ovn_steps.changes }}"
+            __ovn_pki_needs_evidence: true
           when: inventory_hostname in __ovn_steps.going
       rescue:
         - name: End with the reason
