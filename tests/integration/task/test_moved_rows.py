@@ -6,11 +6,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
 import pytest
+from ansible_collections.northbound.ovn.plugins.module_utils._base.time_limit import wait_until
 from ansible_collections.northbound.ovn.plugins.module_utils._manage.effects import ineffective
+from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound import lost_groups
 from ansible_collections.northbound.ovn.plugins.module_utils._ovn.southbound.wait import wait_for
 from ansible_collections.northbound.ovn.tests.support.ovn import Site
 from ansible_collections.northbound.ovn.tests.support.programs import suites
@@ -148,6 +151,23 @@ def test_unchanged_task_notices_a_lost_group(site: Site) -> None:
     is_lost = not site.sb.rows("Port_Group")
     assert not result["changed"]
     assert any("inc-engine/recompute" in text for text in warning_texts(result)) is is_lost
+
+
+def test_lost_group_is_reported_when_the_southbound_becomes_slow(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    site.nb.ctl("--wait=sb", "ls-add", "main", "--", "lsp-add", "main", "db-1", "--", "pg-add", "servers", "db-1")
+    site.northd.pause()
+    site.sb.transact({"op": "delete", "table": "Port_Group", "where": []})
+    northbound, southbound = site.nb.client(), site.sb.client()
+
+    def wait_without_replies(*arguments: Any) -> None:
+        southbound.deadline = 0
+        with site.sb.daemon.stalled():
+            wait_until(*arguments)
+
+    monkeypatch.setattr(lost_groups, "wait_until", wait_without_replies)
+    with closing(northbound), closing(southbound):
+        assert lost_groups.lost_port_groups(northbound, southbound) == ["servers"]
+    site.northd.resume()
 
 
 def test_unchanged_apply_notices_a_lost_group(site: Site) -> None:

@@ -159,9 +159,9 @@ def _without_effect(
             warnings += _without_flows(client, sb, table, rows.get(table, ()), reported_next_hops)
         warnings += _unassigned(client, southbound, rows.get(PORTS, ()))
         warnings += _without_binding(client, sb, rows)
-        warnings += _lost_groups(client, sb, rows.get(PORT_GROUPS, ()))
         warnings += missing_chassis(client, sb, rows)
         warnings += cannot_learn(client, sb, rows)
+        warnings += _lost_groups(client, sb, rows.get(PORT_GROUPS, ()))  # last: it can use all the time
     return sorted(warnings)
 
 

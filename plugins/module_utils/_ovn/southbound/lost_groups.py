@@ -10,8 +10,10 @@ from __future__ import annotations
 
 import time
 from collections.abc import Collection, Iterable
+from contextlib import suppress
 from typing import NamedTuple, Optional
 
+from ..._base.errors import Timeout
 from ..._base.ovsdb.client import Client, Select
 from ..._base.time_limit import wait_until
 from .read import all_rows, by_uuid, rows_of, where
@@ -42,7 +44,8 @@ def lost_port_groups(northbound: Client, southbound: Client, uuids: Optional[Col
 
     # without nb_cfg, which only a write can raise, nothing tells when ovn-northd has caught up
     if missing and time.monotonic() < deadline:
-        wait_until(has_caught_up, deadline, _PAUSE)
+        with suppress(Timeout):  # the last read can be too slow, but the earlier ones still count
+            wait_until(has_caught_up, deadline, _PAUSE)
     return sorted({member.group for member in missing})
 
 
