@@ -1,7 +1,7 @@
 ---
-# Removes a chassis. If its host is reachable, its gateways move to other chassis and ovn-controller removes its own rows. If the host is gone, its rows
-# are removed from the Southbound on a central host. If workloads are still connected, the playbook lists them and changes nothing. The
-# servers then reject the certificates of the host.
+# Removes a chassis. If its host is reachable, its gateways move to other chassis and ovn-controller removes its own rows. If the host is gone or
+# reinstalled, its rows are removed from the Southbound on a central host. If workloads are still connected, the playbook lists them and changes nothing.
+# The servers then reject the certificates of the host.
 #
 #   ansible-playbook northbound.ovn.remove_chassis -e ovn_host=hv7
 - name: Check the inventory
@@ -44,7 +44,7 @@
     __ovn_registered: "{{ __ovn_southbound_has.chassis | map(attribute='name') | select('in', __ovn_there) | list }}"
     __ovn_gone: "{{ __ovn_hosts | reject('in', groups['ovn_remove_there'] | default([])) | reject('in', __ovn_hosts_of_other_groups) }}"
     __ovn_confirmed: "{{ ovn_remove_chassis_ports | default(false) | bool }}"
-  module_defaults:
+  module_defaults: &databases
     group/northbound.ovn.nb: "{{ __ovn_names_northbound | combine({'sb_remotes': __ovn_names_southbound.remotes}) }}"
     group/northbound.ovn.sb: "{{ __ovn_names_southbound }}"
   tasks:
@@ -123,12 +123,41 @@
             __ovn_controller_was_registered: "{{ inventory_hostname in __ovn_registered_hosts }}"
             __ovn_pki_needs_evidence: true
           when: inventory_hostname in groups['ovn_remove_there'] | default([])
+
+        - name: Group the hosts that no longer run ovn-controller
+          ansible.builtin.group_by:
+            key: ovn_remove_stopped
+          changed_when: false
+          when: inventory_hostname in groups['ovn_remove_there'] | default([])
       rescue:
         - name: End with the reason
           ansible.builtin.import_tasks: tasks/stopped.yml
           vars:
             __ovn_state: The chassis is drained, but may still be registered.
             __ovn_others_continue: true
+
+- name: Remove the rows that no ovn-controller has removed
+  hosts: "{{ __ovn_chosen_host }}"
+  strategy: ansible.builtin.linear
+  become: true
+  gather_facts: false
+  vars_files: [vars/hosts.yml, vars/databases.yml, vars/chassis.yml, vars/central_host.yml]
+  module_defaults: *databases
+  tasks:
+    - name: Remove the remaining rows
+      block:
+        # The drain has checked the workloads. The module still refuses a chassis that is running.
+        - name: Remove rows that are left, as by a reinstalled host
+          northbound.ovn.stale_chassis:
+            name: "{{ item }}"
+            min_age: 0
+            release_ports: true
+          loop: "{{ groups['ovn_remove_stopped'] | default([]) | northbound.ovn.internal_plan('chassis_names', hostvars) }}"
+      rescue:
+        - name: End with the reason
+          ansible.builtin.import_tasks: tasks/stopped.yml
+          vars:
+            __ovn_state: The chassis is drained, but still registered.
 
 - name: Report the result
   hosts: "{{ [__ovn_chosen_host] + groups['ovn_remove_there'] | default([]) }}"

@@ -19,6 +19,7 @@ from ansible_collections.northbound.ovn.tests.support.programs import ROOT
 from cryptography import x509
 
 CHASSIS = ("h1", "h2")
+OLD_KEYS = "/var/tmp/old-keys"
 TAKE_OVER = "take_over -e ovn_take_over_confirm=true"
 
 
@@ -82,26 +83,53 @@ def test_replace_member(site):
     interrupt(site, "replace_member -e ovn_host=c1", lambda: site.reinstall("c1"), ["c1"], has_the_ca_again)
 
 
+def keep_keys(site, host):
+    """Copy the keys of a host to c2, as from an old disk."""
+    archive = site.shell(host, "tar -C /etc/ovn/tls -ch key.pem cert.pem | base64 -w 0")
+    site.shell("c2", f"mkdir -p {OLD_KEYS}; echo {archive} | base64 -d | tar -C {OLD_KEYS} -x")
+    assert site.accepts("c2", "c3", OLD_KEYS)
+
+
 def test_remove_member(site):
     """The first host is lost. Its name was locked out before, when its member was replaced."""
-
-    def accepts_the_lost_host():
-        files = "-p /var/tmp/lost/key.pem -c /var/tmp/lost/cert.pem -C /etc/ovn/tls/ca.pem"
-        return site.works("c2", f"ovsdb-client -t 60 {files} list-dbs ssl:{site.net}.0.13:6641")
-
-    archive = site.shell("c1", "tar -C /etc/ovn/tls -ch key.pem cert.pem | base64 -w 0")
-    site.shell("c2", f"mkdir -p /var/tmp/lost; echo {archive} | base64 -d | tar -C /var/tmp/lost -x")
-    assert accepts_the_lost_host()
-
+    keep_keys(site, "c1")
     site.power_off("c1")
     eventually(lambda: "would change" in site.playbook("remove_member -e ovn_host=c1 --check", None))
     assert site.changing_tasks("remove_member -e ovn_host=c1", stop_after=1) == ["Remove dead servers"]
     assert "reject the previous certificates of c1" in site.playbook("remove_member -e ovn_host=c1")
-    assert not accepts_the_lost_host()
+    assert not site.accepts("c2", "c3", OLD_KEYS)
 
     site.reinstall("c1")
     site.playbook("add_member -e ovn_host=c1")
     assert "declares c1 lost" in site.playbook("recover_quorum -e ovn_host=c1", 2)
+    site.wait_until_healthy()
+
+
+def test_remove_reinstalled_member(site):
+    """The host responds, but shows nothing of its past. Its name was locked out before."""
+    keep_keys(site, "c1")
+    site.reinstall("c1")
+    eventually(lambda: "would change" in site.playbook("remove_member -e ovn_host=c1 --check", None))
+    assert site.changing_tasks("remove_member -e ovn_host=c1", stop_after=1) == ["Remove dead servers"]
+    assert "reject the previous certificates of c1" in site.playbook("remove_member -e ovn_host=c1")
+    assert not site.accepts("c2", "c3", OLD_KEYS)
+
+    site.playbook("add_member -e ovn_host=c1")
+    site.wait_until_healthy()
+
+
+def test_remove_reinstalled_chassis(site):
+    """No ovn-controller is left that could remove the rows of the chassis."""
+    keep_keys(site, "h2")
+    site.reinstall("h2")
+    answer = site.playbook("remove_chassis -e ovn_host=h2 -e ovn_remove_chassis_ports=true")
+    assert "h2: removed from the site" in answer
+    assert "h2" not in site.shell("c2", "ovn-sbctl --no-leader-only --bare --columns=name list Chassis")
+    assert not site.accepts("c2", "c3", OLD_KEYS)
+
+    site.playbook("deploy")
+    attach_workloads(site)
+    eventually(lambda: site.works("h1", "ip netns exec web-h1 ping -c 1 -W 1 10.1.0.12"))
     site.wait_until_healthy()
 
 

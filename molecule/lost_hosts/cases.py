@@ -363,28 +363,23 @@ def test_first_central_host_is_lost_with_copies(site):
 
 
 def test_lost_members_return_with_their_old_files(site):
-    def accepts(client, server):
-        """Return whether a host completes a connection to the Southbound of another one."""
-        files = "-p /etc/ovn/tls/key.pem -c /etc/ovn/tls/cert.pem -C /etc/ovn/tls/ca.pem"
-        return site.works(client, f"ovsdb-client -t 60 {files} list-dbs ssl:{site.net}.0.1{server[1]}:6642")
-
-    assert accepts("h1", "c2")
-    assert accepts("c2", "c1")
+    assert site.accepts("h1", "c2")
+    assert site.accepts("c2", "c1")
     site.power_off("c2", "c3")
     eventually(lambda: site.works("c1", PROOFS["database"]), False)
     answer = site.playbook("recover_quorum -e ovn_host=c2,c3")
     assert "reject the previous certificates of c2, c3" in answer
 
     site.power_on("c2", "c3")
-    eventually(lambda: accepts("c3", "c2"))
-    assert accepts("h1", "c1")
-    assert not accepts("h1", "c2")
-    assert not accepts("c2", "c1")
+    eventually(lambda: site.accepts("c3", "c2"))
+    assert site.accepts("h1", "c1")
+    assert not site.accepts("h1", "c2")
+    assert not site.accepts("c2", "c1")
     assert has_traffic(site)
 
     site.reinstall("c2", "c3")
     site.playbook("deploy")
-    assert accepts("h1", "c2")
+    assert site.accepts("h1", "c2")
     site.wait_until_healthy()
 
 

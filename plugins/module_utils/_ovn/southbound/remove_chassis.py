@@ -100,7 +100,7 @@ def _refuse(remains: Remains, name: str, age: int, release_ports: bool) -> None:
         for key, daemon in _CREATORS.items():
             if row["other_config"].get(key) == "true":
                 raise _conflict(name, f"{name} belongs to {daemon}, which would create it again; remove it there")
-    silent = time.time() - (remains.last_report or 0)
+    silent = max(0, time.time() - (remains.last_report or 0))  # the clock of the chassis can be ahead
     if silent < age:
         raise _conflict(
             name,
