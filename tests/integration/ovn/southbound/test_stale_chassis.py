@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -53,6 +54,12 @@ def shorten_the_wait_for_reports(site: Site, monkeypatch: pytest.MonkeyPatch) ->
 
     monkeypatch.setattr(running_chassis, "request_report", requested_in_the_southbound)
     monkeypatch.setattr(running_chassis, "WAIT_SHARE", 1 / TASK_TIMEOUT)
+
+
+@pytest.mark.slow
+def test_no_minimum_age_with_a_clock_that_is_ahead(site: Site) -> None:
+    site.sb.ctl("set", "Chassis_Private", "hv2", f"nb_cfg_timestamp={(int(time.time()) + 3600) * 1000}")
+    assert remove(site, "hv2", release_ports=True, check=True)["changed"]
 
 
 @pytest.mark.slow
