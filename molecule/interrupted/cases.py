@@ -129,7 +129,8 @@ def test_remove_reinstalled_chassis(site):
 
     site.playbook("deploy")
     attach_workloads(site)
-    eventually(lambda: site.works("h1", "ip netns exec web-h1 ping -c 1 -W 1 10.1.0.12"))
+    # The userspace datapath of h1 keeps the old MAC address of h2 until h2 sends something.
+    eventually(lambda: site.works("h2", "ip netns exec web-h2 ping -c 1 -W 1 10.1.0.11"))
     site.wait_until_healthy()
 
 
