@@ -326,6 +326,8 @@ def _add_dns_guard(rows: SourcedDocument, network: DesiredNetwork) -> None:
     acls = [
         acl("from-lport", ABOVE_RULES, "drop", f"inport == @{name}", "udp.src == 53"),
         acl("from-lport", ABOVE_RULES, "drop", "udp.src == 53", "udp.dst < 32768", targets),
+        # packets to this address skip the ACLs above, and reach each port that accepts unknown addresses
+        after_balancers(acl("from-lport", ABOVE_RULES, "drop", f"eth.dst == {MONITOR}", "udp.src == 53")),
         # makes each switch track connections, so that replies pass
         acl("from-lport", 0, "allow-related", f"inport == @{name}", "udp.dst == 53"),
     ]
