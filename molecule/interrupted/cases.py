@@ -90,13 +90,17 @@ def keep_keys(site, host):
     assert site.accepts("c2", "c3", OLD_KEYS)
 
 
+def remove_c1_in_two_runs(site):
+    eventually(lambda: "would change" in site.playbook("remove_member -e ovn_host=c1 --check", None))
+    assert site.changing_tasks("remove_member -e ovn_host=c1", stop_after=1) == ["Remove dead servers"]
+    assert "reject the previous certificates of c1" in site.playbook("remove_member -e ovn_host=c1")
+
+
 def test_remove_member(site):
     """The first host is lost. Its name was locked out before, when its member was replaced."""
     keep_keys(site, "c1")
     site.power_off("c1")
-    eventually(lambda: "would change" in site.playbook("remove_member -e ovn_host=c1 --check", None))
-    assert site.changing_tasks("remove_member -e ovn_host=c1", stop_after=1) == ["Remove dead servers"]
-    assert "reject the previous certificates of c1" in site.playbook("remove_member -e ovn_host=c1")
+    remove_c1_in_two_runs(site)
     assert not site.accepts("c2", "c3", OLD_KEYS)
 
     site.reinstall("c1")
@@ -109,9 +113,7 @@ def test_remove_reinstalled_member(site):
     """The host responds, but shows nothing of its past. Its name was locked out before."""
     keep_keys(site, "c1")
     site.reinstall("c1")
-    eventually(lambda: "would change" in site.playbook("remove_member -e ovn_host=c1 --check", None))
-    assert site.changing_tasks("remove_member -e ovn_host=c1", stop_after=1) == ["Remove dead servers"]
-    assert "reject the previous certificates of c1" in site.playbook("remove_member -e ovn_host=c1")
+    remove_c1_in_two_runs(site)
     assert not site.accepts("c2", "c3", OLD_KEYS)
 
     site.playbook("add_member -e ovn_host=c1")
