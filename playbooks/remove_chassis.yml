@@ -28,7 +28,7 @@
     - name: Group the hosts into reachable and unreachable ones
       ansible.builtin.group_by:
         key: ovn_remove_{{ 'gone' if __ovn_reached is unreachable else 'there' }}
-      changed_when: false
+      changed_when: false # only this run has the group
 
 - name: Select a central host
   ansible.builtin.import_playbook: plays/central_host.yml
@@ -127,7 +127,7 @@
         - name: Group the hosts that no longer run ovn-controller
           ansible.builtin.group_by:
             key: ovn_remove_stopped
-          changed_when: false
+          changed_when: false # only this run has the group
           when: inventory_hostname in groups['ovn_remove_there'] | default([])
       rescue:
         - name: End with the reason

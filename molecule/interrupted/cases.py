@@ -83,11 +83,11 @@ def test_replace_member(site):
     interrupt(site, "replace_member -e ovn_host=c1", lambda: site.reinstall("c1"), ["c1"], has_the_ca_again)
 
 
-def keep_keys(site, host):
+def keep_keys(site, host, port):
     """Copy the keys of a host to c2, as from an old disk."""
     archive = site.shell(host, "tar -C /etc/ovn/tls -ch key.pem cert.pem | base64 -w 0")
     site.shell("c2", f"mkdir -p {OLD_KEYS}; echo {archive} | base64 -d | tar -C {OLD_KEYS} -x")
-    assert site.accepts("c2", "c3", OLD_KEYS)
+    assert site.accepts("c2", "c3", OLD_KEYS, port)
 
 
 def remove_c1_in_two_runs(site):
@@ -98,10 +98,10 @@ def remove_c1_in_two_runs(site):
 
 def test_remove_member(site):
     """The first host is lost. Its name was locked out before, when its member was replaced."""
-    keep_keys(site, "c1")
+    keep_keys(site, "c1", 6641)
     site.power_off("c1")
     remove_c1_in_two_runs(site)
-    assert not site.accepts("c2", "c3", OLD_KEYS)
+    assert not site.accepts("c2", "c3", OLD_KEYS, 6641)
 
     site.reinstall("c1")
     site.playbook("add_member -e ovn_host=c1")
@@ -111,10 +111,10 @@ def test_remove_member(site):
 
 def test_remove_reinstalled_member(site):
     """The host responds, but shows nothing of its past. Its name was locked out before."""
-    keep_keys(site, "c1")
+    keep_keys(site, "c1", 6641)
     site.reinstall("c1")
     remove_c1_in_two_runs(site)
-    assert not site.accepts("c2", "c3", OLD_KEYS)
+    assert not site.accepts("c2", "c3", OLD_KEYS, 6641)
 
     site.playbook("add_member -e ovn_host=c1")
     site.wait_until_healthy()
@@ -122,12 +122,12 @@ def test_remove_reinstalled_member(site):
 
 def test_remove_reinstalled_chassis(site):
     """No ovn-controller is left that could remove the rows of the chassis."""
-    keep_keys(site, "h2")
+    keep_keys(site, "h2", 6642)
     site.reinstall("h2")
     answer = site.playbook("remove_chassis -e ovn_host=h2 -e ovn_remove_chassis_ports=true")
     assert "h2: removed from the site" in answer
     assert "h2" not in site.shell("c2", "ovn-sbctl --no-leader-only --bare --columns=name list Chassis")
-    assert not site.accepts("c2", "c3", OLD_KEYS)
+    assert not site.accepts("c2", "c3", OLD_KEYS, 6642)
 
     site.playbook("deploy")
     attach_workloads(site)

@@ -157,10 +157,10 @@ class LabSite:
         """Return whether a command succeeds."""
         return self.execute(host, command).returncode == 0
 
-    def accepts(self, client: str, server: str, keys: str = "/etc/ovn/tls") -> bool:
-        """Return whether a host completes a connection to the Southbound of a central host."""
+    def accepts(self, client: str, server: str, keys: str = "/etc/ovn/tls", port: int = 6642) -> bool:
+        """Return whether a host completes a connection to a database of a central host."""
         files = f"-p {keys}/key.pem -c {keys}/cert.pem -C /etc/ovn/tls/ca.pem"
-        return self.works(client, f"ovsdb-client -t 60 {files} list-dbs ssl:{self.net}.0.1{server[1]}:6642")
+        return self.works(client, f"ovsdb-client -t 60 {files} list-dbs ssl:{self.net}.0.1{server[1]}:{port}")
 
     def power_off(self, *hosts: str) -> None:
         """Kill hosts."""
